@@ -96,24 +96,35 @@ class BackgroundKeysTest {
     }
 
     @Test
-    @Proves("producer.id.expiration.ms")
+    @Proves({"producer.id.expiration.ms", "producer.id.expiration.check.interval.ms"})
     void idleProducersAreForgotten() throws Exception {
-        assertThat(producersAfterAnHour(broker("default"))).isEqualTo(1);
-        assertThat(producersAfterAnHour(broker("short", "producer.id.expiration.ms", "60000"))).isZero();
+        try (LiveBroker patient = broker("patient", "producer.id.expiration.check.interval.ms", "20");
+             LiveBroker seldom = broker("seldom", "producer.id.expiration.ms", "60000");
+             LiveBroker often = broker("often", "producer.id.expiration.ms", "60000", "producer.id.expiration.check.interval.ms", "20")) {
+            String young = idleForAnHour(patient);
+            String unchecked = idleForAnHour(seldom);
+            String expired = idleForAnHour(often);
+
+            Wait.until("the expiry", () -> producers(often, expired) == 0);
+
+            assertThat(producers(patient, young)).isOne();
+            assertThat(producers(seldom, unchecked)).isOne();
+        }
     }
 
-    private static int producersAfterAnHour(LiveBroker started) throws Exception {
-        try (LiveBroker broker = started) {
-            String topic = broker.topic(Map.of());
-            MemoryRecords batch = MemoryRecords.withIdempotentRecords(Compression.NONE, 5, (short) 0, 0, broker.record("k", "v"));
-            assertThat(broker.produce(topic, 0, batch)).isEqualTo(Errors.NONE);
-            broker.advance(HOUR);
-            broker.housekeep();
-            DescribeProducersRequestData request = new DescribeProducersRequestData();
-            request.topics().add(new DescribeProducersRequestData.TopicRequest().setName(topic).setPartitionIndexes(List.of(0)));
-            return ((DescribeProducersResponseData) broker.call(ApiKeys.DESCRIBE_PRODUCERS, 0, request))
-                    .topics().get(0).partitions().get(0).activeProducers().size();
-        }
+    private static String idleForAnHour(LiveBroker broker) throws Exception {
+        String topic = broker.topic(Map.of());
+        MemoryRecords batch = MemoryRecords.withIdempotentRecords(Compression.NONE, 5, (short) 0, 0, broker.record("k", "v"));
+        assertThat(broker.produce(topic, 0, batch)).isEqualTo(Errors.NONE);
+        broker.advance(HOUR);
+        return topic;
+    }
+
+    private static int producers(LiveBroker broker, String topic) throws Exception {
+        DescribeProducersRequestData request = new DescribeProducersRequestData();
+        request.topics().add(new DescribeProducersRequestData.TopicRequest().setName(topic).setPartitionIndexes(List.of(0)));
+        return ((DescribeProducersResponseData) broker.call(ApiKeys.DESCRIBE_PRODUCERS, 0, request))
+                .topics().get(0).partitions().get(0).activeProducers().size();
     }
 
     @Test

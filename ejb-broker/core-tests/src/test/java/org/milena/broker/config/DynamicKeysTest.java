@@ -77,10 +77,10 @@ class DynamicKeysTest {
     @Test
     void whatActsWithoutARestartIsShownTo() {
         Set<String> defaults = TopicKeys.KEYS.all().values().stream().flatMap(key -> key.synonyms().stream()).collect(Collectors.toSet());
-        // ReplicatedCacheTest, GrowingClusterTest, ShareDeadLetterTest, QueueFiguresTest, JmsKeysActTest
+        // ReplicatedCacheTest, GrowingClusterTest, ShareDeadLetterTest, QueueFiguresTest, JmsKeysActTest, GroupKeysActTest
         Set<String> inClusters = Set.of("milena.segment.cache.bytes", "milena.segment.cache.always", "milena.move.bytes.per.second",
                 "errors.deadletterqueue.auto.create.topics.enable", "errors.deadletterqueue.topic.name.prefix", QueueOptions.MAX_WAITING_BYTES,
-                JmsKeys.AUTO_CREATE);
+                JmsKeys.AUTO_CREATE, "group.consumer.assignment.interval.ms");
         // LogDirMovesTest, CordonedLogDirsTest
         Set<String> logDirs = Set.of("replica.alter.log.dirs.io.max.bytes.per.second", "cordoned.log.dirs");
         // AclBrokerTest, TlsBrokerTest, QuotaManagerTest, ThrottlingTest

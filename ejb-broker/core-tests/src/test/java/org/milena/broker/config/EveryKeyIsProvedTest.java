@@ -79,6 +79,11 @@ class EveryKeyIsProvedTest {
         Set<String> described = new HashSet<>();
         try (LiveBroker broker = LiveBroker.start(dir)) {
             described.addAll(broker.describe(Type.TOPIC, broker.topic(java.util.Map.of())).keySet());
+            for (String throttle : Set.of("leader.replication.throttled.rate", "follower.replication.throttled.rate",
+                    "replica.alter.log.dirs.io.max.bytes.per.second")) {
+                assertThat(broker.describe(Type.BROKER, "1")).as("as in Kafka").doesNotContainKey(throttle);
+                broker.alter(Type.BROKER, "1", throttle, "1000");
+            }
             described.addAll(broker.describe(Type.BROKER, "1").keySet());
             described.addAll(broker.describe(Type.GROUP, "g").keySet());
         }

@@ -242,6 +242,8 @@ class GroupKeysActTest {
             assertThat(second(waits, "own").memberEpoch()).isEqualTo(2);
             theSecondIsAssignedInTenMinutes(waits, "a");
             theSecondIsAssignedInTenMinutes(hurries, "own");
+            waits.alter(Type.BROKER, "", "group.consumer.assignment.interval.ms", "0");
+            assertThat(second(waits, "b").memberEpoch()).isEqualTo(2);
         }
     }
 

@@ -44,9 +44,9 @@ class OperatorsKeysTest {
         LiveBroker broker = LiveBroker.start(dir);
         try {
             for (String key : KEYS) {
-                String value = entry(broker, key).value();
-                assertThat(entry(broker, key).isReadOnly()).as(key).isFalse();
+                String value = broker.embedded().broker().config().get().effective(key);
                 broker.alter(Type.BROKER, "", key, value);
+                assertThat(entry(broker, key).isReadOnly()).as(key).isFalse();
                 assertThat(entry(broker, key).source()).as(key).isEqualTo(ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
                 broker.alter(Type.BROKER, "1", key, value);
                 assertThat(entry(broker, key).source()).as(key).isEqualTo(ConfigSource.DYNAMIC_BROKER_CONFIG);

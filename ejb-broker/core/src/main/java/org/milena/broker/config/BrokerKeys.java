@@ -383,6 +383,8 @@ public final class BrokerKeys {
                 .add("The maximum number of incremental fetch sessions that the broker caches (KIP-227).");
         integer("producer.id.expiration.ms", "86400000").atLeast(1).in(MILLISECONDS).low()
                 .add("How long a partition retains the state of an idempotent producer after its last write.");
+        integer("producer.id.expiration.check.interval.ms", "600000").atLeast(1).in(MILLISECONDS).low()
+                .add("How often the broker removes the state of producers that has expired.");
     }
 
     private static void offsets() {
@@ -458,7 +460,7 @@ public final class BrokerKeys {
                 .add("The maximum consumer.heartbeat.interval.ms that a group may set.");
         integer("group.consumer.max.size", MAX_INT).atLeast(1).in(COUNT)
                 .add("The maximum number of members in a group that uses the consumer protocol.");
-        integer("group.consumer.assignment.interval.ms", "1000").atLeast(0).in(MILLISECONDS)
+        integer("group.consumer.assignment.interval.ms", "1000").atLeast(0).in(MILLISECONDS).clusterWide()
                 .add("With the consumer protocol, the minimum time between two assignment computations of a group. Groups can override it with "
                         + "consumer.assignment.interval.ms.");
         integer("group.consumer.min.assignment.interval.ms", "0").atLeast(0).in(MILLISECONDS)

@@ -46,6 +46,9 @@ public final class ConfigDescriber {
             synonyms.add(new Synonym(key.name(), shown(key, value), own));
         }
         synonyms.addAll(synonyms(broker, key.synonyms()));
+        if (own == ConfigSource.GROUP_CONFIG && key.synonyms().isEmpty() && key.defaultValue() != null) {
+            synonyms.add(new Synonym(key.name(), key.defaultValue(), ConfigSource.DEFAULT_CONFIG));
+        }
         return entry(key, value, synonyms);
     }
 

@@ -15,9 +15,8 @@ public final class ConfigTable {
     public static final String END = "<!-- generated from the definitions: end -->";
 
     /** Keys that need a restart here, and none on Apache Kafka 4.3. */
-    private static final Set<String> DYNAMIC_IN_KAFKA = Set.of("group.consumer.assignment.interval.ms", "listeners", "num.io.threads",
-            "num.network.threads", "num.recovery.threads.per.data.dir", "producer.id.expiration.ms", RemoteStorageKeys.COPY_THREADS,
-            RemoteStorageKeys.READER_THREADS);
+    private static final Set<String> DYNAMIC_IN_KAFKA = Set.of("listeners", "num.io.threads", "num.network.threads",
+            "num.recovery.threads.per.data.dir", "producer.id.expiration.ms", RemoteStorageKeys.COPY_THREADS, RemoteStorageKeys.READER_THREADS);
 
     private static final String BY_CLUSTER_SIZE = "`1` standalone; in a cluster the number of brokers, up to `3`";
 

@@ -36,7 +36,7 @@ public final class KeysWithoutEffect {
             "queued.max.requests", "request.timeout.ms", "server.max.startup.time.ms", "log.message.format.version", "log.preallocate",
             "log.flush.scheduler.interval.ms", "log.flush.start.offset.checkpoint.interval.ms", "log.cleaner.io.buffer.size",
             "log.cleaner.io.buffer.load.factor", "log.dir.failure.timeout.ms", "log.initial.task.delay.ms", "offsets.load.buffer.size",
-            "offsets.commit.required.acks", "transaction.state.log.load.buffer.size", "producer.id.expiration.check.interval.ms",
+            "offsets.commit.required.acks", "transaction.state.log.load.buffer.size",
             "fetch.purgatory.purge.interval.requests", "producer.purgatory.purge.interval.requests",
             "delete.records.purgatory.purge.interval.requests", "metric.reporters", "auto.include.jmx.reporter",
             "remote.log.manager.thread.pool.size", "remote.log.manager.follower.thread.pool.size", "remote.log.manager.expiration.thread.pool.size",

@@ -82,6 +82,8 @@ public final class Housekeeping implements AutoCloseable {
         for (LogDirectory directory : logs.directories()) {
             Scheduler thread = thread("housekeeping-" + number++);
             every(thread, () -> config.get().longValue("log.retention.check.interval.ms"), online(directory, () -> enforceRetention(directory)));
+            every(thread, () -> config.get().intValue("producer.id.expiration.check.interval.ms"),
+                    online(directory, () -> logs.expireProducers(directory)));
             directoryThreads.put(directory, thread);
             directory.scrub().ifPresent(scrub ->
                     every(thread, () -> WATCH_MS, online(directory, () -> scrub.step(config.get().longValue("milena.log.scrub.interval.ms")))));

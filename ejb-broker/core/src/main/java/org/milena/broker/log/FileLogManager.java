@@ -525,6 +525,10 @@ public final class FileLogManager implements LogManager {
         upkeep.enforceRetention((FileLogDirectory) directory);
     }
 
+    public void expireProducers(LogDirectory directory) {
+        upkeep.expireProducers((FileLogDirectory) directory);
+    }
+
     @Override
     public void flushDirty(LogDirectory directory) {
         upkeep.flushDirty((FileLogDirectory) directory);
@@ -532,13 +536,7 @@ public final class FileLogManager implements LogManager {
 
     @Override
     public void checkpoint(LogDirectory directory) {
-        if (directory.online()) {
-            try {
-                ((FileLogDirectory) directory).checkpoints().write();
-            } catch (NoSpaceException e) {
-                LOG.log(System.Logger.Level.DEBUG, "Skipping this checkpoint: {0}", e.getMessage());
-            }
-        }
+        upkeep.checkpoint((FileLogDirectory) directory);
     }
 
     /**

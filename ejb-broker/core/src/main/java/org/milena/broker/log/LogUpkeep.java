@@ -52,13 +52,17 @@ final class LogUpkeep {
                 log.rollIfDue(nowMs);
             }
             enforceRetention(log, nowMs);
-            log.expireProducers(nowMs);
         });
         directory.trash().empty(nowMs);
     }
 
     private void enforceRetention(SegmentedLog log, long nowMs) {
         log.enforceRetention(nowMs, hasCurrentConfig.test(log) ? log.firstUnstableOffset() : log.logStartOffset());
+    }
+
+    void expireProducers(FileLogDirectory directory) {
+        long nowMs = clock.millis();
+        forEachOnline(directory, "The expiry of the producers", log -> log.expireProducers(nowMs));
     }
 
     /** See {@link LogManager#applyRetentionWhile}. */
@@ -77,6 +81,16 @@ final class LogUpkeep {
                 log.flush();
             }
         });
+    }
+
+    void checkpoint(FileLogDirectory directory) {
+        if (directory.online()) {
+            try {
+                directory.checkpoints().write();
+            } catch (NoSpaceException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Skipping this checkpoint: {0}", e.getMessage());
+            }
+        }
     }
 
     /** See {@link LogManager#removeTombstonesWhile}. */

@@ -2,6 +2,7 @@ package org.milena.broker.handler.admin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
@@ -40,6 +41,10 @@ import org.milena.common.config.ConfigKey;
 
 /** DescribeConfigs (key 32): topics, this broker and its loggers, the cluster-wide broker defaults, consumer groups. */
 final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequestData> {
+
+    /** Kafka lists these only while they are set, and tools take their presence for a throttle. */
+    private static final Set<String> THROTTLES = Set.of("leader.replication.throttled.rate", "follower.replication.throttled.rate",
+            "replica.alter.log.dirs.io.max.bytes.per.second");
 
     private final MetadataCache cache;
     private final Supplier<BrokerConfig> config;
@@ -147,7 +152,8 @@ final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequ
             throw new InvalidRequestException("Unexpected broker id, expected " + config.get().nodeId()
                     + " or empty string, but received " + name);
         }
-        return ConfigDescriber.broker(config.get());
+        return ConfigDescriber.broker(config.get()).stream()
+                .filter(entry -> entry.source() != ConfigSource.DEFAULT_CONFIG || !THROTTLES.contains(entry.key().name())).toList();
     }
 
     private static DescribeConfigsResourceResult describe(ConfigDescriber.Entry entry, DescribeConfigsRequestData request) {

@@ -1,5 +1,7 @@
 package org.milena.broker.handler.producer;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
@@ -20,9 +22,10 @@ import org.milena.broker.handler.ResponseFilter;
 import org.milena.broker.handler.Routing;
 import org.milena.broker.handler.Throttling;
 import org.milena.broker.handler.audit.Audit;
+import org.milena.broker.log.PartitionLog;
 import org.milena.broker.replication.ReplicaManager;
 
-/** DescribeProducers (KIP-664): the idempotent and transactional producers active in partitions. */
+/** DescribeProducers (KIP-664): the idempotent and transactional producers active in partitions, as a leader or a follower knows them. */
 public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
 
     private final ReplicaManager replicas;
@@ -55,6 +58,8 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
     @Override
     public void handle(RequestContext context, DescribeProducersRequestData request) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
+        Map<TopicPartition, PartitionLog> followed = new HashMap<>();
+        replicas.followed().forEach(follower -> followed.put(follower.topicPartition(), follower.log()));
         for (TopicRequest topic : request.topics()) {
             TopicResponse answers = new TopicResponse().setName(topic.name());
             response.topics().add(answers);
@@ -62,7 +67,8 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
                 PartitionResponse answer = new PartitionResponse().setPartitionIndex(index);
                 answers.partitions().add(answer);
                 try {
-                    answer.setActiveProducers(replicas.partition(topic.name(), index).log().activeProducers());
+                    PartitionLog log = followed.get(new TopicPartition(topic.name(), index));
+                    answer.setActiveProducers((log != null ? log : replicas.partition(topic.name(), index).log()).activeProducers());
                 } catch (ApiException e) {
                     answer.setErrorCode(Errors.forException(e).code()).setErrorMessage(e.getMessage());
                 }

@@ -12,6 +12,7 @@
   <name>Milena :: tests :: jars of other Kafka releases, for JVMs and class loaders of their own</name>
   <description>
     target/tools: Apache Kafka's tools, streams and broker of one release; target/clients-VERSION: an old client;
+    target/clients-suite: Kafka's integration tests of its clients and tools, whose other libraries are in target/tools;
     target/streams-suite, with -Plong: Kafka's Streams integration tests; target/tiered-storage, with -Plong: its LocalTieredStorage.
     They never share a class path with the tests, whose kafka-clients is the product's.
   </description>
@@ -19,7 +20,7 @@
   <properties>
     <!-- the peer of the tests -->
     <version.kafka.tools>4.4.0</version.kafka.tools>
-    <!-- the newest release whose Streams integration tests could be downloaded -->
+    <!-- the newest release whose integration tests could be downloaded -->
     <version.kafka.suite>4.3.1</version.kafka.suite>
   </properties>
 
@@ -49,6 +50,53 @@
             <configuration>
               <outputDirectory>${project.build.directory}/tools</outputDirectory>
               <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+          <execution>
+            <id>clients-suite</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/clients-suite</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients-integration-tests</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${version.kafka.suite}</version><classifier>test</classifier></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-test-common-runtime</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-test-common-internal-api</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-test-common-util</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${version.kafka.suite}</version></artifactItem>
+                <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${version.junit}</version></artifactItem>
+                <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><version>${version.junit}</version></artifactItem>
+                <artifactItem><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>${version.junit}</version></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId><version>1.13.4</version></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId><version>1.13.4</version></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.13.4</version></artifactItem>
+                <artifactItem><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version></artifactItem>
+                <artifactItem><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></artifactItem>
+                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.20.0</version></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.17.7</version></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.17.7</version></artifactItem>
+                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.3</version></artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
           <execution>

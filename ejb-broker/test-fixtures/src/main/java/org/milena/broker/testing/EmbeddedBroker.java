@@ -3,6 +3,7 @@ package org.milena.broker.testing;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
@@ -98,6 +99,7 @@ public final class EmbeddedBroker implements AutoCloseable {
                 "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "5", "transaction.state.log.num.partitions", "5",
                 "group.consumer.assignment.interval.ms", "0"));
         all.putAll(settings);
+        all.values().removeIf(Objects::isNull); // A test asks for the product's default.
         Broker broker = new Broker(new BrokerEnvironment(BrokerConfig.of(all), platform, () -> store,
                 () -> Optional.ofNullable(members), null));
         try {

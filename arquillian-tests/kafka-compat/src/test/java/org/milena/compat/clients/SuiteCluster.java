@@ -1,6 +1,7 @@
 package org.milena.compat.clients;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.milena.testing.Wait;
 final class SuiteCluster implements AutoCloseable {
 
     private static final int LATEST_LEVEL = Stream.of(Feature.values()).mapToInt(Feature::level).max().orElseThrow();
+    /** Some tests assume that their clients fail to reconnect during a restart, which Kafka's brokers take long enough for. */
+    private static final Duration DOWNTIME = Duration.ofSeconds(1);
     /** Keys that tune Kafka's implementation, or that no broker knows. Milena refuses a key that it would ignore. */
     private static final Set<String> KAFKAS_OWN = Set.of("file.delete.delay.ms", "group.coordinator.append.linger.ms",
             "log.unclean.leader.election.enable", "unstable.api.versions.enable", "unstable.feature.versions.enable");
@@ -33,6 +36,7 @@ final class SuiteCluster implements AutoCloseable {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
     private final FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
     private final Map<Integer, EmbeddedBroker> running = new TreeMap<>();
+    private final Map<Integer, Long> stoppedNanos = new HashMap<>();
 
     SuiteCluster(Path directory, int size) {
         this.directory = directory;
@@ -41,6 +45,8 @@ final class SuiteCluster implements AutoCloseable {
 
     /** Returns the broker's port. */
     int start(int id, Map<String, String> requested) {
+        long earliestNanos = stoppedNanos.containsKey(id) ? stoppedNanos.get(id) + DOWNTIME.toNanos() : System.nanoTime();
+        Wait.until("the end of the downtime", () -> System.nanoTime() - earliestNanos >= 0);
         Path data = directory.resolve("broker-" + id);
         Map<String, String> config = new HashMap<>(Map.of("milena.segment.cache.bytes", "0", "log.cleaner.dedupe.buffer.size", "2097152"));
         config.put("group.consumer.assignment.interval.ms", null);
@@ -61,6 +67,7 @@ final class SuiteCluster implements AutoCloseable {
 
     void stop(int id) {
         running.remove(id).close();
+        stoppedNanos.put(id, System.nanoTime());
     }
 
     /** Waits until the running brokers know each other, and agree on the metadata. */

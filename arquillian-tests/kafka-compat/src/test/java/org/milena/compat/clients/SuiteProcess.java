@@ -95,6 +95,7 @@ final class SuiteProcess implements AutoCloseable {
 
     /** Returns the directory for its logs. */
     private String createCluster(int size) throws IOException {
+        closeCluster(); // JUnit does not stop the cluster of a case whose setup has failed.
         Path data = Files.createTempDirectory(directory, "cluster");
         cluster = new SuiteCluster(data, size);
         return data.toString();

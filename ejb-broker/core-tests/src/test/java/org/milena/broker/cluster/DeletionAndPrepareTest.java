@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.group.OffsetsTopic;
+import org.milena.broker.transaction.BranchCoordinator;
 import org.milena.broker.transaction.TransactionTopic;
 import org.milena.broker.transaction.XaAnswer;
 import org.milena.protocol.PrivateApiKey;
@@ -163,6 +164,21 @@ class DeletionAndPrepareTest {
         assertThat(await(branch.request(cluster.node(2), BranchAction.COMMIT))).isEqualTo(XaAnswer.OK);
         advance(400);
         assertThat(prepare(beginWithRecord(2), 2)).isEqualTo(XaAnswer.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOperatorCompletesTheBranchThroughAnotherBrokerBeforeTheDeletion(boolean commit) {
+        SimBranch branch = beginWithRecord(2);
+        assertThat(prepare(branch, 2)).isEqualTo(XaAnswer.OK);
+
+        BranchCoordinator otherBroker = cluster.node(1).broker().transactions().branches();
+        assertThat(await(otherBroker.completeHeuristically(branch.identity(), commit))).isEqualTo(XaAnswer.OK);
+
+        advance(400);
+        assertThat(topics.leader(TOPIC).lastStableOffset()).as("the record and its marker").isEqualTo(2);
+        assertThat(topics.leader(TOPIC).log().abortedTransactions(0, 2)).hasSize(commit ? 0 : 1);
+        assertThat(await(delete(TOPIC))).isEqualTo(Errors.NONE);
     }
 
     @Test

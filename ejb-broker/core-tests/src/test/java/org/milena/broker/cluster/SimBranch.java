@@ -81,9 +81,13 @@ final class SimBranch {
                 .thenApply(response -> Errors.forCode(response.topics().get(0).partitions().get(0).errorCode()));
     }
 
-    CompletableFuture<XaAnswer> request(SimNode coordinator, BranchAction action) {
+    BranchRequest identity() {
         BranchId xid = new BranchId(1, Utils.utf8(transactionalId), new byte[0]);
-        BranchRequest branch = new BranchRequest(transactionalId, producerId, epoch, xid, RESOURCE_MANAGER);
+        return new BranchRequest(transactionalId, producerId, epoch, xid, RESOURCE_MANAGER);
+    }
+
+    CompletableFuture<XaAnswer> request(SimNode coordinator, BranchAction action) {
+        BranchRequest branch = identity();
         XaBranchesRequestData request = action == BranchAction.PREPARE
                 ? BranchMessages.request(action, RESOURCE_MANAGER, List.of(branch), acknowledged).setSingleBatches(true)
                 : BranchMessages.request(action, RESOURCE_MANAGER, branch);

@@ -7,6 +7,8 @@ import static org.milena.broker.transaction.TransactionFixture.MANAGER;
 import static org.milena.broker.transaction.TransactionFixture.V2;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -255,5 +257,23 @@ class DecisionTest {
         f.end(p.plus(1), false, V2);
         assertThat(f.commitOnePhase(p, 1)).isEqualTo(XaAnswer.NOT_KNOWN);
         assertThat(f.commitOnePhase(p.plus(1), 1)).isEqualTo(XaAnswer.ROLLED_BACK);
+    }
+
+    /** The decision in memory may still be lost, so nothing may build on it (rule 12). */
+    @Test
+    void aDecisionThatIsNotCommittedExcludesOtherRequests() {
+        f.prepare(p, 1);
+        BranchCoordinator branches = f.coordinator.branches();
+        BranchRequest branch = TransactionFixture.branch(p, 1);
+        f.log.stall();
+        CompletableFuture<XaAnswer> decided = branches.decide(branch, false);
+        List<CompletableFuture<XaAnswer>> excluded = List.of(branches.decide(branch, false), branches.forget(branch),
+                branches.prepare(branch, Set.of()), branches.completeHeuristically(branch, true));
+        f.world.run();
+
+        f.log.resume();
+
+        assertThat(f.world.get(decided)).isEqualTo(XaAnswer.OK);
+        assertThat(excluded).extracting(f.world::get).containsOnly(XaAnswer.UNAVAILABLE);
     }
 }

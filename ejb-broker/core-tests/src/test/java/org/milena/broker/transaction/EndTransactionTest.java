@@ -17,6 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.transaction.TransactionFixture.FakeDisk;
 import org.milena.broker.transaction.TransactionFixture.FakeMarkers.Marker;
 import org.milena.broker.transaction.TransactionFixture.Producer;
 
@@ -235,5 +236,34 @@ class EndTransactionTest {
         f.log.resume();
         assertThat(f.world.get(ended).error()).isEqualTo(Errors.NONE);
         assertThat(f.markers.partitions(true)).containsExactly(A);
+    }
+
+    /** The next commit marker would also commit the records that the power failure has left behind. */
+    @Test
+    void aProducerWithAHangingTransactionCanOnlyAbort() {
+        f.add(p, V0, A);
+        f.markers.hasHanging = true;
+
+        assertThat(f.add(p, V0, B)).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
+        assertThat(f.end(p, true, V0).error()).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
+        assertThat(f.end(p, false, V0).error()).isEqualTo(Errors.NONE);
+        assertThat(f.init().error()).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
+
+        f.markers.hasHanging = false;
+        assertThat(f.init().error()).isEqualTo(Errors.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyATransactionWithAFlushedTopicFlushesItsMarkersAndTheStartOfItsSuccessor(boolean isFlushed) {
+        f.coordinator.setFlushedTopics(topic -> isFlushed && topic.equals(A.topic()));
+        f.add(p, V0, A);
+        f.end(p, true, V0);
+        assertThat(f.markers.written).extracting(Marker::flushed).containsExactly(isFlushed);
+        f.durability.flushed.clear();
+
+        assertThat(f.add(p, V0, B)).isEqualTo(Errors.NONE);
+
+        assertThat(f.durability.flushed.contains(FakeDisk.STATE)).isEqualTo(isFlushed);
     }
 }

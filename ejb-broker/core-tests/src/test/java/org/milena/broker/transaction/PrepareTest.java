@@ -11,7 +11,10 @@ import static org.milena.broker.transaction.TransactionFixture.initRequest;
 import static org.milena.broker.transaction.TransactionFixture.xid;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
@@ -91,6 +94,31 @@ class PrepareTest {
         Producer next = p.plus(1);
         f.add(next, V2, A);
         assertThat(f.prepare(next, 2)).as("the next one began here").isEqualTo(XaAnswer.OK);
+    }
+
+    @Test
+    void aTransactionFromBeforeARestartIsRolledBackAlthoughItHasGrownSince() {
+        f.restart();
+        f.add(p, V2, new TopicPartition("c", 0));
+
+        assertThat(f.prepare(p, 1)).isEqualTo(XaAnswer.ROLLED_BACK);
+    }
+
+    /** A retry has overtaken the request, whose own flush then reports that the transaction is not open. */
+    @Test
+    void aLatePrepareDoesNotRollBackABranchThatWasCommittedMeanwhile() {
+        f.durability.stalled = true;
+        CompletableFuture<XaAnswer> late = f.coordinator.branches().prepare(TransactionFixture.branch(p, 1), Set.of());
+        f.world.run();
+        f.durability.stalled = false;
+        assertThat(f.prepare(p, 1)).isEqualTo(XaAnswer.OK);
+        assertThat(f.decide(p, 1, true)).isEqualTo(XaAnswer.OK);
+        f.durability.failing.put(A.toString(), new InvalidTxnStateException("not open"));
+
+        f.durability.resume();
+
+        assertThat(f.world.get(late)).isEqualTo(XaAnswer.UNAVAILABLE);
+        assertThat(f.markers.partitions(false)).isEmpty();
     }
 
     /** A client on another machine went on after a power cut that took its first sends, and that they were ever made. */

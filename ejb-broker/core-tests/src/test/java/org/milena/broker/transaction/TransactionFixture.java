@@ -286,6 +286,8 @@ final class TransactionFixture {
         final List<Marker> written = new ArrayList<>();
         final Map<TopicPartition, RuntimeException> failing = new HashMap<>();
         final Map<Marker, CompletableFuture<Void>> waiting = new HashMap<>();
+        /** Whether a power failure has left a transaction open in a partition. */
+        boolean hasHanging;
         boolean stalled;
         int attempts;
         int lastEpoch = -1;
@@ -309,7 +311,7 @@ final class TransactionFixture {
 
         @Override
         public boolean hangs(long producerId, Set<TopicPartition> known) {
-            return false;
+            return hasHanging;
         }
 
         @Override

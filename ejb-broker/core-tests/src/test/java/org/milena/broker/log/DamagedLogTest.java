@@ -27,6 +27,7 @@ class DamagedLogTest {
 
     private static final Path LOGS = Path.of("/logs");
     private static final Path DIRECTORY = LOGS.resolve("orders-0");
+    private static final Path RECOVERY_POINTS = LOGS.resolve("recovery-point-offset-checkpoint");
     private static final long WEEK_MS = 604_800_000;
 
     private final SimulatedDisk disk = new SimulatedDisk();
@@ -200,6 +201,109 @@ class DamagedLogTest {
         log().integrity().compareEpoch(6);
 
         assertThat(log().integrity().isSuspect()).isEqualTo(isFlipped);
+    }
+
+    @Test
+    void aStartDeletesTheLeftoversOfDeletedSegmentsAndNothingElse() throws IOException {
+        Path leftover = DIRECTORY.resolve(segment(5, LogSegment.LOG).getFileName() + LogNames.DELETED);
+        List<Path> liveFiles = disk.list(DIRECTORY);
+        disk.replace(leftover, new byte[1], true);
+        fixture.open();
+
+        log().directory().trash().empty(Long.MAX_VALUE);
+
+        assertThat(disk.list(DIRECTORY)).containsAll(liveFiles).doesNotContain(leftover);
+    }
+
+    @Test
+    void aLostTransactionIndexIsRebuiltAtTheStart() {
+        disk.lose(segment(0, LogSegment.TXN_INDEX));
+        fixture.open();
+
+        assertThat(disk.exists(segment(0, LogSegment.TXN_INDEX))).isTrue();
+        assertThat(log().abortedTransactions(0, 10)).hasSize(1);
+    }
+
+    @Test
+    void aLogThatHasLostItsManifestAndItsCheckpointAfterACleanStopIsSuspect() {
+        disk.lose(DIRECTORY.resolve(ManifestFile.NAME));
+        disk.lose(RECOVERY_POINTS);
+        fixture.open();
+
+        assertThat(log().integrity().isSuspect()).isTrue();
+    }
+
+    /** A follower truncates by the leader epochs, so a missing or surplus one would make it keep or drop the wrong records. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogOfAnEarlierReleaseKnowsTheEpochsOfExactlyItsRecords(boolean hasLostLastSegment) throws IOException {
+        fixture.open();
+        log().rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        log().append(fixture.batch("of the next leader"), AppendOrigin.CLIENT, 7);
+        fixture.close();
+        ManifestFile.forget(disk, DIRECTORY);
+        if (hasLostLastSegment) {
+            disk.lose(segment(35, LogSegment.LOG));
+        }
+        fixture.open();
+
+        assertThat(log().epochForOffset(0)).hasValue(0);
+        assertThat(log().latestEpoch()).hasValue(hasLostLastSegment ? 0 : 7);
+    }
+
+    /** Group commit acknowledges what is below the recovery point without an fsync. */
+    @Test
+    void whatOnlyThePageCacheHasKeptIsNeitherFlushedNorComparedAfterACrash() {
+        fixture.open();
+        fixture.append("not flushed");
+        disk.kill();
+        disk.lose(RECOVERY_POINTS);
+        fixture.open();
+
+        assertThat(log().logEndOffset()).isEqualTo(36);
+        assertThat(log().recoveryPoint()).as("according to the manifest").isEqualTo(35);
+        assertThat(log().integrity().uncomparedFrom()).isEqualTo(35);
+
+        fixture.close();
+        fixture.open();
+        assertThat(log().integrity().uncomparedFrom()).as("after a clean stop").isEqualTo(35);
+    }
+
+    @Test
+    void aLogOfAnEarlierReleaseThatEndsBelowItsRecoveryPointStaysOffline() throws IOException {
+        fixture.open();
+        disk.kill();
+        ManifestFile.forget(disk, DIRECTORY);
+        disk.corrupt(segment(30, LogSegment.LOG), new byte[0]);
+        fixture.open();
+
+        assertThat(fixture.manager.failure(LogFixture.TP)).hasValueSatisfying(e -> assertThat(e).hasMessageContaining("ends at offset 30"));
+    }
+
+    @Test
+    void aGapBelowTheRecoveryPointDoesNotRemoveTheNextSegment() {
+        fixture.open();
+        log().rollIfDue(fixture.now.addAndGet(WEEK_MS + 1));
+        fixture.append("after the roll");
+        disk.kill();
+        disk.corrupt(segment(30, LogSegment.LOG), new byte[0]);
+        fixture.open();
+
+        assertThat(fixture.manager.failure(LogFixture.TP)).isPresent();
+        assertThat(disk.exists(segment(35, LogSegment.LOG))).isTrue();
+    }
+
+    @Test
+    void anUnflushedEpochThatFallsIsSuspect() {
+        fixture.open();
+        log().append(fixture.batch("first"), AppendOrigin.CLIENT, 7);
+        int position = log().active().size();
+        log().append(fixture.batch("second"), AppendOrigin.CLIENT, 7);
+        disk.kill();
+        disk.flipBit(segment(30, LogSegment.LOG), position + 15, 0);
+        fixture.open();
+
+        assertThat(log().integrity().isSuspect()).isTrue();
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.milena.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.List;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.testing.Wait;
 
 /** A start after a crash reads from the recovery point on, which checkpoints move within a segment. */
@@ -162,6 +165,23 @@ class RecoveryPointTest {
     private void abort(int producer) {
         LogFixture.admitted(fixture.log(), fixture.transactional(100 + producer, 0, 0, "gone"));
         fixture.abort(100 + producer, 0, 0);
+    }
+
+    /** Retention deletes a segment by its largest timestamp, which the part that a start reads need not contain. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLargestTimestampBelowItIsRemembered(boolean isCleanStop) throws IOException {
+        append(100);
+        fixture.now.addAndGet(-1_000);
+        append(200);
+        fixture.manager.checkpoint();
+        if (isCleanStop) {
+            fixture.close();
+        }
+        crash();
+
+        assertThat(fixture.log().active().maxTimestamp()).isEqualTo(LogFixture.START_MS + 100);
+        assertThat(fixture.log().active().offsetOfMaxTimestamp()).isEqualTo(99);
     }
 
     @Test

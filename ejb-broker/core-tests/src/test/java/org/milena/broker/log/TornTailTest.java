@@ -88,13 +88,17 @@ class TornTailTest {
         int whole = disk.image().get(file).length;
         change(file, bytes -> Arrays.copyOf(bytes, whole + 19)); // 19 bytes of a batch that was being written
         open(4000);
-        disk.powerCut(new Random() {
+        disk.powerCut(nothingUnflushedSurvives());
+        assertThat(disk.image().get(file)).hasSize(whole);
+    }
+
+    private static Random nothingUnflushedSurvives() {
+        return new Random() {
             @Override
             public int nextInt(int bound) {
-                return 0; // nothing that was not fsynced survives
+                return 0;
             }
-        });
-        assertThat(disk.image().get(file)).hasSize(whole);
+        };
     }
 
     @Test
@@ -169,6 +173,35 @@ class TornTailTest {
         change(segments().get(1), bytes -> Arrays.copyOf(bytes, batch / 2));
         int perSegment = (int) Long.parseLong(segments().get(1).getFileName().toString().substring(0, 20));
         expectTheFirst(perSegment);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGapInACompactedLogIsATornTailOnlyWhereTheCleanerHasNotBeen(boolean isCleaned) throws IOException {
+        open(4000);
+        append(20);
+        long nextBase = LogSegment.baseOffsets(segments()).get(2);
+        long lastInSegment = nextBase - 1;
+        change(segments().get(1), bytes -> Arrays.copyOf(bytes, lastBatch(bytes)));
+        new OffsetGaps(disk, PARTITION).beforeCompaction(isCleaned ? nextBase : lastInSegment);
+
+        open(4000);
+
+        assertThat(fixture.log().logEndOffset()).isEqualTo(isCleaned ? 20 : lastInSegment);
+        assertThat(fixture.log().directory().damage().hasLostRecords()).isEqualTo(!isCleaned);
+    }
+
+    /** The log assigns their offsets again, so they would continue other records. */
+    @Test
+    void segmentsThatWereRemovedBehindATornTailNeverStandAgain() {
+        open(4000);
+        append(20);
+        change(segments().get(1), bytes -> Arrays.copyOf(bytes, lastBatch(bytes)));
+        open(4000);
+
+        disk.powerCut(nothingUnflushedSurvives());
+
+        assertThat(segments()).hasSize(2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.ConcurrentTransactionsException;
@@ -438,5 +439,95 @@ class TransactionalLogTest {
         disk.flipBit(index, 0, 3);
         fixture.open();
         assertThat(log().abortedTransactions(0, 10)).hasSize(1);
+    }
+
+    // ---- what the log remembers of a producer
+
+    @Test
+    void aBatchThatHasOvertakenAnotherOnTheWayToTheCoordinatorIsRefused() {
+        TransactionGuard guard = guard(1, 0, 6, false);
+        guard(1, 0, 5, false);
+
+        assertThatThrownBy(() -> append(fixture.transactional(1, 0, 6, "second"), guard)).isInstanceOf(OutOfOrderSequenceException.class);
+    }
+
+    @Test
+    void aProducerThatWasFencedAfterItsVerificationFailsTheCheck() {
+        TransactionGuard guard = guard(1, 1, 0, true);
+        end(1, 1, 0, false);
+
+        assertThatThrownBy(() -> log().checkTransaction(1, (short) 0, guard)).isInstanceOf(InvalidProducerEpochException.class);
+    }
+
+    @Test
+    void aRetryOfTheFirstProducerIdGetsTheOffsetsOfItsBatch() {
+        fixture.append("of another producer");
+        append(fixture.idempotent(0, 0, 0, "a", "b", "c"), null);
+
+        assertThat(append(fixture.idempotent(0, 0, 0, "a", "b", "c"), null))
+                .extracting(LogAppendInfo::duplicate, LogAppendInfo::firstOffset, LogAppendInfo::lastOffset).containsExactly(true, 1L, 3L);
+    }
+
+    @Test
+    void eachBatchInFlightIsADuplicateAndTheLastOneKeepsItsOffsetsInASnapshot() {
+        for (int sequence = 0; sequence < 6; sequence += 2) {
+            append(fixture.idempotent(1, 0, sequence, "a", "b"), null);
+        }
+        for (int sequence = 0; sequence < 6; sequence += 2) {
+            assertThat(append(fixture.idempotent(1, 0, sequence, "a", "b"), null).firstOffset()).isEqualTo(sequence);
+        }
+
+        fixture.close();
+        fixture.open();
+
+        assertThat(append(fixture.idempotent(1, 0, 4, "a", "b"), null).firstOffset()).isEqualTo(4);
+        assertThat(log().logEndOffset()).isEqualTo(6);
+    }
+
+    @Test
+    void aFirstBatchThatIsNoLongerRememberedIsNotAppendedAgain() {
+        for (int sequence = 0; sequence < 10; sequence++) {
+            append(fixture.idempotent(1, 0, sequence, "a"), null);
+        }
+
+        assertThatThrownBy(() -> append(fixture.idempotent(1, 0, 0, "a"), null)).isInstanceOf(OutOfOrderSequenceException.class);
+    }
+
+    @Test
+    void anActiveProducerAndItsGuardDoNotExpire() {
+        append(fixture.idempotent(1, 0, 0, "a"), null);
+        TransactionGuard guard = guard(2, 0, 0, false);
+
+        log().expireProducers(fixture.now.incrementAndGet());
+
+        assertThat(append(fixture.idempotent(1, 0, 0, "a"), null).duplicate()).isTrue();
+        assertThat(append(fixture.transactional(2, 0, 0, "b"), guard).lastOffset()).isEqualTo(1);
+        assertThat(fixture.manager.maxProducerId()).isEqualTo(2);
+    }
+
+    /** A retry would be acknowledged as a duplicate of a batch that no longer exists. */
+    @Test
+    void aTruncationForgetsItsBatchesTransactionsAndGuards() {
+        fixture.append("stays");
+        append(fixture.idempotent(1, 0, 0, "a"), null);
+        LogFixture.admitted(log(), fixture.transactional(2, 0, 0, "open"));
+        TransactionGuard guard = guard(3, 0, 0, false);
+
+        log().truncateTo(1);
+
+        assertThat(log().firstUnstableOffset()).isEqualTo(Long.MAX_VALUE);
+        assertThat(append(fixture.idempotent(1, 0, 0, "a"), null).duplicate()).isFalse();
+        assertThatThrownBy(() -> append(fixture.transactional(3, 0, 0, "late"), guard)).isInstanceOf(InvalidTxnStateException.class);
+    }
+
+    /** A share group would deliver the records of a transaction whose marker can still be lost. */
+    @Test
+    void aTransactionIsUndecidedUntilItsMarkerIsCommitted() {
+        log().boundBy(() -> 1);
+        LogFixture.admitted(log(), fixture.transactional(1, 0, 0, "a"));
+        fixture.commit(1, 0, 0);
+
+        assertThat(log().undecidedTransactions(1)).containsExactly(Map.entry(1L, 0L));
+        assertThat(log().undecidedTransactions(2)).isEmpty();
     }
 }

@@ -97,6 +97,7 @@
     <version.cyclonedx>12.2.0</version.cyclonedx>
     <version.spotbugs>4.10.5</version.spotbugs>
     <version.sqllogictest>0.3</version.sqllogictest>
+    <version.lincheck>3.7</version.lincheck>
     <version.jmh>1.37</version.jmh>
     <version.playwright>1.64.0</version.playwright>
     <version.axe>4.11.3</version.axe>

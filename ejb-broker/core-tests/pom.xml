@@ -19,6 +19,7 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>
     <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId></dependency>
+    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${version.lincheck}</version><scope>test</scope></dependency>
     <dependency><!-- Apache Kafka's own record classes, to compare ours with; never in product code -->
       <groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${version.kafka}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.cache.RemoteChunks.Key;
 import org.milena.broker.cache.store.DirectStore;
 import org.milena.broker.log.CachedSegment;
+import org.milena.broker.testing.ModelChecker;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 
 /** Tests the remote chunks of one broker's segment cache. */
@@ -336,5 +338,11 @@ class RemoteCacheTest {
         fixture.tick(RemoteCache.IDLE_TICKS + 3);
         assertThat(fixture.cache.remoteBytes()).isZero();
         assertThat(stores).allSatisfy(each -> assertThat(each.keys()).isEmpty());
+    }
+
+    @Test
+    @LongRun
+    void lentPiecesOutliveAConcurrentEviction() throws Exception {
+        ModelChecker.check(LentPiecesScenario.class);
     }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.testing.ModelChecker;
+import org.milena.testing.SecondTier;
 
 /** Which tasks the submitting thread runs itself, and which are left to the pool. */
 class SerialExecutorTest {
@@ -57,5 +59,11 @@ class SerialExecutorTest {
         assertThat(ran).isEmpty();
         pool.remove().run();
         assertThat(ran).containsExactly("other");
+    }
+
+    @Test
+    @SecondTier
+    void concurrentTasksRunOnceAloneAndInOrder() throws Exception {
+        ModelChecker.check(SerialExecutorScenario.class);
     }
 }

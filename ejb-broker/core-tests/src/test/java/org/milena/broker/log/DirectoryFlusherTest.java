@@ -19,6 +19,8 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.testing.ModelChecker;
+import org.milena.testing.SecondTier;
 
 /** Group commit: who waits shares the fsync, and its failure. */
 class DirectoryFlusherTest {
@@ -42,8 +44,10 @@ class DirectoryFlusherTest {
     @AfterEach
     void stop() throws Exception {
         fixture.log().directory().groupCommit().close();
-        thread.join(10_000);
-        assertThat(thread.isAlive()).isFalse();
+        if (thread != null) {
+            thread.join(10_000);
+            assertThat(thread.isAlive()).isFalse();
+        }
     }
 
     @Test
@@ -213,5 +217,11 @@ class DirectoryFlusherTest {
         } catch (InterruptedException e) {
             throw new IOException(e);
         }
+    }
+
+    @Test
+    @SecondTier
+    void concurrentFlushesAcknowledgeEachRecordOnceAndInOrder() throws Exception {
+        ModelChecker.check(GroupCommitScenario.class);
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
@@ -43,6 +45,18 @@ class InSyncReplicasTest {
         assertThat(replicas.computeHighWatermark(30, 1, 20)).as("the response may be lost and broker 3 be elected").isEqualTo(20);
         replicas.onProposalRejected(2);
         assertThat(replicas.computeHighWatermark(30, 1, 20)).isEqualTo(30);
+    }
+
+    @Test
+    void aRepeatedStateDoesNotEndAPendingProposal() {
+        replicas.update(state(2, 1, 2), 0);
+        replicate(2, 30);
+        replicate(3, 20);
+        replicas.proposeIsr(20, 30, MAX_LAG, 0);
+
+        replicas.update(state(2, 1, 2), 0);
+
+        assertThat(replicas.computeHighWatermark(30, 1, 20)).isEqualTo(20);
     }
 
     @Test
@@ -118,5 +132,37 @@ class InSyncReplicasTest {
         replicas.onFlushCompleted(new Follower(3, 7), 15);
         assertThat(replicas.proposeIsr(20, 20, MAX_LAG, 0)).extracting(Follower::broker).containsExactly(1, 2, 3);
         assertThat(replicas.requireFlush(20)).as("broker 3 may be in the ISR by now").containsExactly(2, 3);
+    }
+
+    /** An idle follower counts as caught up for as long as its session fetches other partitions. */
+    @Test
+    void onlyAFollowerInTheIsrThatIsAtTheLogEndBecomesIdle() {
+        LongSupplier session = () -> 0;
+        replicas.update(state(2, 1, 2), 0);
+        replicate(2, 90);
+        replicate(3, 100);
+        assertThat(replicas.markIdle(new Follower(2, 7), 100, session)).as("it is behind").isFalse();
+        assertThat(replicas.markIdle(new Follower(2, 7), 90, session)).as("the leader is ahead").isFalse();
+        assertThat(replicas.markIdle(new Follower(3, 7), 100, session)).as("it is not in the ISR").isFalse();
+
+        replicate(2, 100);
+
+        assertThat(replicas.markIdle(new Follower(2, 6), 100, session)).as("an earlier incarnation").isFalse();
+        assertThat(replicas.markIdle(new Follower(2, 7), 100, session)).isTrue();
+    }
+
+    /** The leader's lease rests on this confirmation. */
+    @Test
+    void aSessionConfirmsTheLeaderOnlyWhileItsFollowerIsIdle() {
+        AtomicLong lastFetchNanos = new AtomicLong(50);
+        LongSupplier session = lastFetchNanos::get;
+        replicate(2, 100);
+        replicas.markIdle(new Follower(2, 7), 100, session);
+        assertThat(replicas.isConfirmedSince(50)).isTrue();
+
+        replicas.markActive(new Follower(2, 7), session);
+        lastFetchNanos.set(60);
+
+        assertThat(replicas.isConfirmedSince(60)).isFalse();
     }
 }

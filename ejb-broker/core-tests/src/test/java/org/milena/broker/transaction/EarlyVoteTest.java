@@ -82,4 +82,11 @@ class EarlyVoteTest {
     void aTransactionThatLacksAPartitionGetsNoEarlyVote() {
         assertThat(f.world.get(prepare(IN_A, IN_B, new BranchContent.Offset("g", A, 7)))).isEqualTo(XaAnswer.ROLLED_BACK);
     }
+
+    @Test
+    void aTransactionThatLacksAPartitionAndItsOffsetsGetsNoEarlyVote() {
+        BranchContent inThird = new BranchContent.Records(new Uuid(1, 3), 0, 0);
+
+        assertThat(f.world.get(prepare(IN_A, IN_B, inThird, new BranchContent.Offset("g", A, 7)))).isEqualTo(XaAnswer.ROLLED_BACK);
+    }
 }

@@ -9,6 +9,7 @@ import static org.milena.broker.transaction.TransactionFixture.V2;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TransactionCoordinatorFencedException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -265,5 +266,18 @@ class EndTransactionTest {
         assertThat(f.add(p, V0, B)).isEqualTo(Errors.NONE);
 
         assertThat(f.durability.flushed.contains(FakeDisk.STATE)).isEqualTo(isFlushed);
+    }
+
+    /** After a power failure, one partition could otherwise have committed a transaction that the coordinator aborts in the others. */
+    @Test
+    void theMarkersOfAFlushedTransactionWaitUntilItsDecisionIsOnDisk() {
+        f.coordinator.setFlushedTopics(A.topic()::equals);
+        f.add(p, V0, A);
+        f.durability.failing.put(FakeDisk.STATE, new KafkaStorageException("offline"));
+
+        f.end(p, true, V0);
+
+        assertThat(f.stateName()).isEqualTo(TransactionState.PREPARE_COMMIT);
+        assertThat(f.markers.attempts).isZero();
     }
 }

@@ -6,11 +6,13 @@ import static org.milena.jdbc.Orders.assertFails;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +22,7 @@ import org.milena.jdbc.Session.Status;
 import org.milena.testing.Wait;
 
 /** What the transaction manager is told, and what becomes of the branch, when a single step of a session fails. */
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GuardedResourceTest {
 
     private static final SQLException DISCONNECTED = new SQLException("Connection reset", "08006");
@@ -139,10 +142,10 @@ class GuardedResourceTest {
 
     /** Only a commit that the history knows is repeated after a failover that has undone it. */
     @ParameterizedTest
-    @ValueSource(strings = {"commit", "commit.response"})
-    void aCommitOnAnotherSessionIsRepeatedAfterAFailover(String step) throws XAException {
+    @ValueSource(strings = {"none", "commit", "commit.response"})
+    void aCommitOnAnySessionIsRepeatedAfterAFailover(String failingStep) throws XAException {
         resource.prepare(xid);
-        database.failOnce(step, DISCONNECTED);
+        database.failOnce(failingStep, DISCONNECTED);
         resource.commit(xid, false);
         database.failOver(xid);
 
@@ -159,6 +162,26 @@ class GuardedResourceTest {
         assertThat(resource.recover(XAResource.TMSTARTRSCAN)).containsExactly(xid);
         assertFails(code, () -> resource.commit(xid, false));
         assertThat(resource.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    }
+
+    /** The transaction manager would take a missing branch for committed, and forget its decision. */
+    @Test
+    void aPendingCommitIsListedAlthoughTheDatabaseNoLongerListsIt() throws XAException {
+        resource.prepare(xid);
+        database.prepared = null;
+        CompletableFuture<Void> committed = Guard.INSTANCE.commitKnown(xid);
+        assertThat(resource.recover(XAResource.TMSTARTRSCAN)).containsExactly(xid);
+
+        database.status = Status.COMMITTED;
+        committed.join();
+
+        assertThat(resource.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    }
+
+    /** A transaction manager prepares only one of the resources that it has joined. */
+    @Test
+    void anotherConnectionIsNotJoined() {
+        assertThat(resource.isSameRM(database.connect())).isFalse();
     }
 
     @Test

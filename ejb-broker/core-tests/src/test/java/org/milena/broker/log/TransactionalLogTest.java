@@ -445,6 +445,7 @@ class TransactionalLogTest {
 
     @Test
     void aBatchThatHasOvertakenAnotherOnTheWayToTheCoordinatorIsRefused() {
+        fixture.append("of another producer");
         TransactionGuard guard = guard(1, 0, 6, false);
         guard(1, 0, 5, false);
 
@@ -491,6 +492,15 @@ class TransactionalLogTest {
         }
 
         assertThatThrownBy(() -> append(fixture.idempotent(1, 0, 0, "a"), null)).isInstanceOf(OutOfOrderSequenceException.class);
+    }
+
+    @Test
+    void noSequenceNumberIsSkippedWhereTheNumbersWrapAround() {
+        fixture.append("of another producer");
+        append(fixture.idempotent(1, 0, Integer.MAX_VALUE, "last"), null);
+
+        assertThatThrownBy(() -> append(fixture.idempotent(1, 0, 1, "second"), null)).isInstanceOf(OutOfOrderSequenceException.class);
+        assertThat(append(fixture.idempotent(1, 0, 0, "first"), null).lastOffset()).isEqualTo(2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.milena.broker.replication.ReplicaFixture.batch;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
@@ -15,9 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.RemoteTier;
 import org.milena.broker.log.SimulatedDisk;
 import org.milena.broker.log.TransactionEnd;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
+import org.milena.broker.metadata.Reassignment;
+import org.milena.broker.metadata.Reconciliation;
 
 /** When the leader, broker 1, acknowledges an append to a partition that broker 2 follows. */
 class PartitionTest {
@@ -171,8 +175,39 @@ class PartitionTest {
 
         assertThatThrownBy(() -> append(1)).isInstanceOf(NotLeaderOrFollowerException.class);
         assertThatThrownBy(() -> partition.endTransaction(COMMIT, false, acknowledgement)).isInstanceOf(NotLeaderOrFollowerException.class);
+        assertThatThrownBy(() -> partition.endTransaction(COMMIT, new PostponedFlushes(replica.time), acknowledgement))
+                .isInstanceOf(NotLeaderOrFollowerException.class);
         assertThatThrownBy(partition::ensureLogEndIsCurrent).isInstanceOf(NotLeaderOrFollowerException.class);
         assertThat(replica.log.logEndOffset()).isZero();
+    }
+
+    @Test
+    void aFetchSessionKeepsTheLeaseOnlyWhileItsFollowerIsIdle() {
+        Follower follower = new Follower(2, 1);
+        LongSupplier session = replica.time::nanoTime;
+        assertThat(partition.markIdle(follower, 0, session)).as("before its first fetch").isFalse();
+        replicate();
+        assertThat(partition.markIdle(follower, 0, session)).isTrue();
+        replica.time.advance(60_000);
+        assertThat(partition.isLeading()).isTrue();
+
+        partition.markActive(follower, session);
+        replica.time.advance(60_000);
+
+        assertThat(partition.isLeading()).isFalse();
+    }
+
+    /** The append could take the offset of a remote record. */
+    @Test
+    void aTieredLeaderAppendsNothingWhileItsReconciliationIsDue() {
+        replica.configure("remote.storage.enable", "true");
+        RemoteTier.of(replica.log).orElseThrow().trustFrom(LEADER_EPOCH);
+        append(1);
+
+        partition.update(new PartitionImage(0, 1, LEADER_EPOCH, List.of(1, 2), List.of(1, 2), List.of(), 2, Reassignment.NONE,
+                Reconciliation.NONE.withDue(true)));
+
+        assertThatThrownBy(() -> append(1)).isInstanceOf(NotLeaderOrFollowerException.class);
     }
 
     @Test

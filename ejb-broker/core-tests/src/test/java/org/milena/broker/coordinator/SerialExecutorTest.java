@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.testing.ModelChecker;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 
 /** Which tasks the submitting thread runs itself, and which are left to the pool. */
 class SerialExecutorTest {
@@ -64,6 +65,6 @@ class SerialExecutorTest {
     @Test
     @SecondTier
     void concurrentTasksRunOnceAloneAndInOrder() throws Exception {
-        ModelChecker.check(SerialExecutorScenario.class);
+        ModelChecker.check(SerialExecutorScenario.class, Seeds.isLongRun() ? 5_000 : 200);
     }
 }

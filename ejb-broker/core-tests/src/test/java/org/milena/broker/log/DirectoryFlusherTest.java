@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.testing.ModelChecker;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 
 /** Group commit: who waits shares the fsync, and its failure. */
 class DirectoryFlusherTest {
@@ -222,6 +223,6 @@ class DirectoryFlusherTest {
     @Test
     @SecondTier
     void concurrentFlushesAcknowledgeEachRecordOnceAndInOrder() throws Exception {
-        ModelChecker.check(GroupCommitScenario.class);
+        ModelChecker.check(GroupCommitScenario.class, Seeds.isLongRun() ? 5_000 : 200);
     }
 }

@@ -20,7 +20,6 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.verifier.Verifier;
 import org.milena.testing.CheapJvm;
-import org.milena.testing.Seeds;
 
 /**
  * Runs a {@link Scenario} under Lincheck's model checker, which chooses the thread switches. The same code always gets the same interleavings.
@@ -39,17 +38,13 @@ public final class ModelChecker {
         void verify();
     }
 
-    /** Lincheck begins with the interleavings that have the fewest thread switches. */
-    private static final int INTERLEAVINGS = 200;
-    private static final int LONG_INTERLEAVINGS = 5_000;
     /** Lincheck's default for one interleaving includes the instrumentation, and could expire on an overloaded machine. */
     private static final long INTERLEAVING_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(5);
 
     private ModelChecker() { }
 
     /** Fails with Lincheck's trace of the first wrong interleaving. The scenario's class must be public. */
-    public static void check(Class<? extends Scenario> type) throws IOException, InterruptedException {
-        int interleavings = Seeds.isLongRun() ? LONG_INTERLEAVINGS : INTERLEAVINGS;
+    public static void check(Class<? extends Scenario> type, int interleavings) throws IOException, InterruptedException {
         // Netty's leak detection samples buffers at random, and Lincheck must be able to repeat an interleaving.
         List<String> command = CheapJvm.command("-Dio.netty.leakDetection.level=disabled", "-cp", System.getProperty("java.class.path"),
                 ModelChecker.class.getName(), type.getName(), String.valueOf(interleavings));

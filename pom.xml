@@ -58,7 +58,9 @@
     <surefire.printSummary>false</surefire.printSummary>
     <!-- Test JVMs end before the optimizing compiler (level 4) pays off: without it they need 35 to 50 percent less CPU time. -->
     <milena.test.jit.level>1</milena.test.jit.level>
-    <milena.test.jvm.options>-XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC -XX:MetaspaceSize=256m</milena.test.jvm.options>
+    <!-- The profile coverage changes it. -->
+    <milena.test.agent/>
+    <milena.test.jvm.options>${milena.test.agent} -XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC -XX:MetaspaceSize=256m</milena.test.jvm.options>
     <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
     <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
     <!-- Tests append their outcomes, which the last module prints. -->
@@ -98,6 +100,9 @@
     <version.spotbugs>4.10.5</version.spotbugs>
     <version.sqllogictest>0.3</version.sqllogictest>
     <version.lincheck>3.7</version.lincheck>
+    <version.pitest>1.30.2</version.pitest>
+    <version.pitest.junit5>1.2.3</version.pitest.junit5>
+    <version.jacoco>0.8.16</version.jacoco>
     <version.jmh>1.37</version.jmh>
     <version.playwright>1.64.0</version.playwright>
     <version.axe>4.11.3</version.axe>
@@ -562,6 +567,60 @@
         <skipTests>false</skipTests>
         <milena.reports>long</milena.reports>
       </properties>
+    </profile>
+    <profile>
+      <!-- Mutation testing with PIT: see docs/internals/testing.md. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId><artifactId>pitest-maven</artifactId><version>${version.pitest}</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${version.pitest.junit5}</version></dependency>
+            </dependencies>
+            <configuration>
+              <!-- The goal also runs in the modules that the selected one needs, which have nothing to mutate. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <excludedGroups><group>long</group></excludedGroups>
+              <avoidCallsTo><package>java.lang.System$Logger</package><package>java.util.logging</package></avoidCallsTo>
+              <!-- PIT counts a timeout as a detected mutant, so a busy machine must not cause one. -->
+              <timeoutConstant>15000</timeoutConstant>
+              <timeoutFactor>3</timeoutFactor>
+              <jvmArgs><jvmArg>-Dseeds=3</jvmArg></jvmArgs>
+              <argLine>${milena.test.jvm.options}</argLine>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <outputFormats><format>HTML</format><format>XML</format></outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Coverage with JaCoCo. All modules append to one file, so that a module's report includes the tests of the others. -->
+      <id>coverage</id>
+      <properties>
+        <milena.test.agent>@{milena.coverage.agent}</milena.test.agent>
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>${version.jacoco}</version>
+            <executions>
+              <execution>
+                <id>record-coverage</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>milena.coverage.agent</propertyName>
+                  <includes><include>org.milena.*</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn test -Dbuilt runs unit and integration tests on the classes and archives of an earlier build, and changes none of them. -->

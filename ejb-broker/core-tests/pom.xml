@@ -48,5 +48,9 @@
       <id>long</id>
       <properties><milena.test.jit.level>4</milena.test.jit.level></properties>
     </profile>
+    <profile><!-- PIT mutates the classes of the modules that this one depends on. -->
+      <id>mutation</id>
+      <properties><crossModule>true</crossModule></properties>
+    </profile>
   </profiles>
 </project>

@@ -25,6 +25,7 @@ class FileLengthTest {
 
     /** The names of the files that may be longer, each with the reason. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
+            "pom.xml", "the root POM has the versions and profiles of all modules, and Maven cannot include one POM in another",
             "SegmentedLog.java", "appends and truncations change the same segments and offsets under the same two locks");
 
     private static List<Path> longFiles;

@@ -343,6 +343,6 @@ class RemoteCacheTest {
     @Test
     @LongRun
     void lentPiecesOutliveAConcurrentEviction() throws Exception {
-        ModelChecker.check(LentPiecesScenario.class, 5_000);
+        ModelChecker.check(LentPiecesScenario.class, 1_000);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.milena.jdbc.Orders.assertFails;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -162,6 +164,21 @@ class GuardedResourceTest {
         assertThat(resource.recover(XAResource.TMSTARTRSCAN)).containsExactly(xid);
         assertFails(code, () -> resource.commit(xid, false));
         assertThat(resource.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    }
+
+    /** Payara keeps no heuristic outcome, so nothing else would show that a sender's rows are missing. */
+    @ParameterizedTest
+    @EnumSource(names = {"COMMITTED", "LOST"})
+    void onPayaraALostBranchIsReported(Status status, @TempDir Path domain) throws XAException {
+        System.setProperty("com.sun.aas.instanceRoot", domain.toString());
+        try {
+            decideCommitWithOutcome(status);
+        } finally {
+            System.clearProperty("com.sun.aas.instanceRoot");
+        }
+
+        assertThat(Guard.INSTANCE.losses().list()).filteredOn(report -> report.get("xid").equals(Xa.text(xid)))
+                .hasSize(status == Status.LOST ? 1 : 0);
     }
 
     /** The transaction manager would take a missing branch for committed, and forget its decision. */

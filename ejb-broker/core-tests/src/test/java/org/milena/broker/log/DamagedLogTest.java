@@ -129,6 +129,57 @@ class DamagedLogTest {
         assertThat(log().epochForOffset(0)).hasValue(0);
     }
 
+    /** The batch is valid, and has the same offset and size, but another timestamp. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherValidBatchInTheOpenSegmentIsFoundAfterARestartAndATruncation(boolean truncates) {
+        Path file = segment(30, LogSegment.LOG);
+        byte[] bytes = disk.content(file);
+        fixture.now.incrementAndGet();
+        ByteBuffer other = fixture.batch("value 30" + "x".repeat(100));
+        other.get(Long.BYTES + 2 * Integer.BYTES, bytes, Long.BYTES + 2 * Integer.BYTES, other.remaining() - Long.BYTES - 2 * Integer.BYTES);
+        disk.corrupt(file, bytes);
+        fixture.open();
+        if (truncates) {
+            log().truncateTo(33);
+        }
+
+        scrub();
+
+        assertThat(log().integrity().damage()).singleElement().satisfies(range -> {
+            assertThat(range.firstOffset()).isEqualTo(30);
+            assertThat(range.cause()).contains("not those that were written");
+        });
+    }
+
+    @Test
+    void aWrongEpochInTheLastFlushedBatchKeepsTheLogOffline() {
+        Path file = segment(30, LogSegment.LOG);
+        disk.flipBit(file, disk.content(file).length / 5 * 4 + 15, 0);
+
+        fixture.open();
+
+        assertThat(fixture.manager.directories().get(0).damage().unopened()).containsExactly(LogFixture.TP);
+    }
+
+    /** A crash has come between the marker of a tiered log and the removal of its uploaded segment. */
+    @Test
+    void theRemoteMarkerDecidesWhereTheLocalLogBeginsAndIsRebuilt() throws IOException {
+        ManifestFile.forget(disk, DIRECTORY);
+        RemoteMarker marker = new RemoteMarker(0, 10);
+        marker.write(disk, DIRECTORY);
+        fixture.open();
+        fixture.close();
+        assertThat(disk.exists(segment(0, LogSegment.LOG))).isFalse();
+
+        new RemoteMarker(0, 30).write(disk, DIRECTORY);
+        fixture.open();
+
+        assertThat(RemoteMarker.read(disk, DIRECTORY)).isEqualTo(marker);
+        assertThat(log().logStartOffset()).isZero();
+        assertThat(LogFixture.contents(log(), 10)).isEqualTo(written.subList(10, 35));
+    }
+
     @Test
     void theManifestGoesOnAfterACrashThatHasFollowedARoll() throws IOException {
         fixture.open();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.ConcurrentTransactionsException;
@@ -539,5 +540,14 @@ class TransactionalLogTest {
 
         assertThat(log().undecidedTransactions(1)).containsExactly(Map.entry(1L, 0L));
         assertThat(log().undecidedTransactions(2)).isEmpty();
+    }
+
+    /** Without that batch, a restart without a snapshot would take a retry for a new batch. */
+    @Test
+    void compactionLearnsEachProducersLastOffsetAndEpoch() {
+        fixture.log().append(fixture.idempotent(9, 3, 0, "a", "b"), AppendOrigin.CLIENT, 0);
+
+        assertThat(fixture.log().lastRecordsOfProducers())
+                .containsEntry(9L, new CleanableLog.LastRecord(OptionalLong.of(fixture.log().logEndOffset() - 1), (short) 3));
     }
 }

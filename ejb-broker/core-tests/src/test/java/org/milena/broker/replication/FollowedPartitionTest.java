@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.AppendOrigin;
+import org.milena.broker.log.EpochHistory;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.ReplicaStart;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.Reassignment;
 import org.milena.broker.metadata.Reconciliation;
@@ -81,6 +84,34 @@ class FollowedPartitionTest {
 
         receive(new PartitionData().setRecords(fetched(1, 1)).setHighWatermark(2));
         assertThat(follower.hasCaughtUp()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyTakesItsOldBatchesWhereTheLeaderCannotReadUnlessTheEpochHasEnded(boolean hasEnded) {
+        receive(new PartitionData().setRecords(fetched(0, 3)).setHighWatermark(3));
+        follower.beginCopy(LogIntegrity.of(log).orElseThrow());
+        if (hasEnded) {
+            follower.end();
+        }
+
+        follower.handleUnreadable();
+
+        assertThat(log.logEndOffset()).isEqualTo(hasEnded ? 0 : 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaContinuesAfterTheRemoteRecordsUnlessTheEpochHasEnded(boolean hasEnded) {
+        replica.configure("remote.storage.enable", "true");
+        EpochHistory epochs = new EpochHistory(List.of(new EpochHistory.Entry(LEADER_EPOCH, 0)));
+        if (hasEnded) {
+            follower.end();
+        }
+
+        follower.handleMovedToTieredStorage(follower.position(), new ReplicaStart(0, 7, epochs, ByteBuffer.allocate(0)));
+
+        assertThat(List.of(log.logEndOffset(), follower.highWatermark())).containsOnly(hasEnded ? 0L : 7L);
     }
 
     @Test

@@ -94,7 +94,8 @@ final class MilenaCluster implements ClusterInstance {
                 "listener.security.protocol.map", listener + ":" + config.brokerSecurityProtocol()));
         if (config.brokerSecurityProtocol() == SecurityProtocol.SASL_PLAINTEXT) {
             String login = "org.apache.kafka.common.security.plain.PlainLoginModule required user_%s=\"%s\" user_%s=\"%s\";".formatted(
-                    JaasUtils.KAFKA_PLAIN_ADMIN, JaasUtils.KAFKA_PLAIN_ADMIN_PASSWORD, JaasUtils.KAFKA_PLAIN_USER1, JaasUtils.KAFKA_PLAIN_USER1_PASSWORD);
+                    JaasUtils.KAFKA_PLAIN_ADMIN, JaasUtils.KAFKA_PLAIN_ADMIN_PASSWORD,
+                    JaasUtils.KAFKA_PLAIN_USER1, JaasUtils.KAFKA_PLAIN_USER1_PASSWORD);
             all.putAll(Map.of("sasl.enabled.mechanisms", "PLAIN", clientListener().saslMechanismConfigPrefix("PLAIN") + "sasl.jaas.config", login,
                     "milena.acl.mode", "enforce", "super.users", "User:" + JaasUtils.KAFKA_PLAIN_ADMIN));
         }

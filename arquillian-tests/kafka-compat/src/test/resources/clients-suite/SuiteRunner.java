@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.implementation.StubMethod;
 import net.bytebuddy.matcher.ElementMatchers;
@@ -71,7 +72,8 @@ public final class SuiteRunner implements TestExecutionListener {
     private static void skipInternalChecks() throws IOException, URISyntaxException {
         Path classes = Path.of(SuiteRunner.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         if (Files.notExists(classes.resolve(SHARE_TEST.replace('.', '/') + ".class"))) {
-            new ByteBuddy().redefine(TypePool.Default.ofSystemLoader().describe(SHARE_TEST).resolve(), ClassFileLocator.ForClassLoader.ofSystemLoader())
+            TypeDescription test = TypePool.Default.ofSystemLoader().describe(SHARE_TEST).resolve();
+            new ByteBuddy().redefine(test, ClassFileLocator.ForClassLoader.ofSystemLoader())
                     .method(ElementMatchers.namedOneOf("verifyShareGroupStateTopicRecordsProduced", "verifyYammerMetricCount"))
                     .intercept(StubMethod.INSTANCE).make().saveIn(classes.toFile());
         }

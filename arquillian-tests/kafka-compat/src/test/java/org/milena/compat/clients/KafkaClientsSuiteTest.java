@@ -28,8 +28,8 @@ import org.milena.compat.clients.SuiteProcess.Result;
 import org.milena.testing.process.Jvm;
 
 /**
- * Runs Apache Kafka's integration tests of its clients and tools, from their Maven artifacts. CI runs those of {@code ci.txt}, and {@code -Plong} all.
- * {@code -Dsuite=REGEX} selects others. A test must fail if {@code excluded.txt} lists it, and pass otherwise.
+ * Runs Apache Kafka's integration tests of its clients and tools, from their Maven artifacts. CI runs those of {@code ci.txt}, and {@code -Plong}
+ * all. {@code -Dsuite=REGEX} selects others. A test must fail if {@code excluded.txt} lists it, and pass otherwise.
  */
 class KafkaClientsSuiteTest {
 

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Queue;
@@ -90,7 +91,9 @@ public final class TailComparison {
         }
         integrity.setComparedBelow(state.replicas().size() == 1 ? LogIntegrity.ALL_COMPARED
                 : Math.max(integrity.uncomparedFrom(), Math.max(log.logStartOffset(), log.localStartOffset())));
-        List<Integer> others = state.isr().stream().filter(broker -> broker != replicas.broker()).toList();
+        Partition led = replicas.led(log.topicPartition().topic(), log.topicPartition().partition());
+        List<Integer> others = led != null ? followersWithNextBatch(led, integrity) : state.isr().stream()
+                .filter(broker -> broker != replicas.broker()).sorted(Comparator.comparing(broker -> broker != state.leader())).toList();
         if (others.isEmpty() || integrity.uncomparedFrom() >= log.highWatermark()) {
             return CompletableFuture.completedFuture(Verdict.NONE_YET);
         }
@@ -101,6 +104,25 @@ public final class TailComparison {
             }
             return verdict;
         });
+    }
+
+    /** Skips what all followers have deleted, because a crash can undo a leader's DeleteRecords. */
+    private static List<Integer> followersWithNextBatch(Partition leader, LogIntegrity integrity) {
+        long low = integrity.uncomparedFrom();
+        long high = leader.log().highWatermark();
+        if (low >= high || leader.followersAt(high).isEmpty()) {
+            return List.of();
+        }
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (leader.followersAt(middle).isEmpty()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        integrity.setComparedBelow(low);
+        return leader.followersAt(low);
     }
 
     private PartitionImage state(PartitionLog log) {

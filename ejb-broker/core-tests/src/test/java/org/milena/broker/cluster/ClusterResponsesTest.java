@@ -131,9 +131,10 @@ class ClusterResponsesTest {
             DescribeProducersRequestData producers = new DescribeProducersRequestData();
             producers.topics().add(new DescribeProducersRequestData.TopicRequest().setName(topic).setPartitionIndexes(List.of(partition)));
             DescribeProducersResponseData described = send(follower, producers, DescribeProducersResponseData.class);
-            assertThat(described.topics().get(0).partitions().get(0).errorCode()).isEqualTo(notLeader);
+            boolean isFollowed = topic.equals(REPLICATED); // As in Kafka, a follower describes its producers.
+            assertThat(described.topics().get(0).partitions().get(0).errorCode()).isEqualTo(isFollowed ? Errors.NONE.code() : notLeader);
             assertThat(described.topics().get(0).partitions().get(0).errorMessage())
-                    .isEqualTo("Partition " + topic + "-" + partition + " has no leader on this broker");
+                    .isEqualTo(isFollowed ? null : "Partition " + topic + "-" + partition + " has no leader on this broker");
             DeleteRecordsRequestData deletion = new DeleteRecordsRequestData().setTimeoutMs(1_000).setTopics(List.of(
                     new DeleteRecordsTopic().setName(topic).setPartitions(List.of(
                             new DeleteRecordsPartition().setPartitionIndex(partition).setOffset(0)))));

@@ -326,7 +326,7 @@ class SegmentedLogTest {
         fixture.append("others");
         client(fixture.idempotent(1, 0, 17, "v"));
         fixture.now.addAndGet(86_400_000);
-        fixture.manager.enforceRetention();
+        fixture.manager.expireProducers(log().directory());
         assertThat(log().activeProducers()).isEmpty();
         client(fixture.idempotent(1, 0, 99, "later"));
     }

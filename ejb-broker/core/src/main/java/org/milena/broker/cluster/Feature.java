@@ -52,7 +52,9 @@ public enum Feature {
     /** A transaction coordinator stores the vote on an XA branch before its records are flushed, and checks them again if it is asked again. */
     EARLY_VOTES(7),
     /** The topic config {@code milena.cleanup.held}. */
-    CLEANUP_HOLD(7);
+    CLEANUP_HOLD(7),
+    /** The dynamic broker config {@code group.consumer.assignment.interval.ms}. */
+    DYNAMIC_ASSIGNMENT_INTERVAL(7);
 
     private final int level;
 

@@ -461,6 +461,7 @@ public final class BrokerKeys {
         integer("group.consumer.max.size", MAX_INT).atLeast(1).in(COUNT)
                 .add("The maximum number of members in a group that uses the consumer protocol.");
         integer("group.consumer.assignment.interval.ms", "1000").atLeast(0).in(MILLISECONDS).clusterWide()
+                .sinceLevel(Feature.DYNAMIC_ASSIGNMENT_INTERVAL.level())
                 .add("With the consumer protocol, the minimum time between two assignment computations of a group. Groups can override it with "
                         + "consumer.assignment.interval.ms.");
         integer("group.consumer.min.assignment.interval.ms", "0").atLeast(0).in(MILLISECONDS)

@@ -84,7 +84,7 @@ public interface LogManager extends AutoCloseable {
     /** The largest producer id seen in any snapshot or log, or -1 (rules 7). */
     long maxProducerId();
 
-    /** One round of retention, roll by time, producer expiry and removal of deleted directories; called by housekeeping. */
+    /** One round of retention, roll by time and removal of deleted directories; called by housekeeping. */
     default void enforceRetention() {
         directories().forEach(this::enforceRetention);
     }

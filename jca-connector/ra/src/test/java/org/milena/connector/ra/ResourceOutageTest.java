@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.Test;
 import org.milena.client.ConsumedRecord;
@@ -171,6 +173,21 @@ class ResourceOutageTest {
             now += TimeUnit.MINUTES.toNanos(1);
             assertThat(List.of(deliver(minute, Outcome.DONE), deliver(0, DOWN))).containsExactly(DONE, PREVENTED);
         }
+    }
+
+    @Test
+    void aRecordThatIsRefusedIsNamedOnceAnHour() {
+        List<String> errors = new ArrayList<>();
+        Logger logger = Logger.getLogger(ResourceOutage.class.getName());
+        logger.setFilter(entry -> entry.getLevel() == Level.SEVERE && !errors.add(entry.getMessage()));
+        try {
+            while (now < TimeUnit.MINUTES.toNanos(150)) {
+                deliver(7, DOWN);
+            }
+        } finally {
+            logger.setFilter(null);
+        }
+        assertThat(errors).hasSize(2).allMatch(error -> error.contains(record(7).toString()) && error.contains("resourceOutageTimeoutMs=0"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.milena.broker.access.AccessStore;
 import org.milena.broker.api.TopicRestores;
 import org.milena.broker.backup.BackupController;
@@ -26,6 +27,7 @@ import org.milena.broker.config.BrokerConfig;
 import org.milena.broker.controller.TopicAdministration;
 import org.milena.broker.handler.Api;
 import org.milena.broker.handler.ApiRegistry;
+import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.operation.routing.RequestRouter;
 import org.milena.broker.platform.Platform;
@@ -70,7 +72,8 @@ final class BackupSetup {
         Runnable applyFence = () -> fence(partitions.replicas().hold(), context);
         context.deletionGate().watch(() -> FenceWatch.isFenced(bucket, context.metadata().image()), scheduler, applyFence);
         context.observe((before, after) -> applyFence.run());
-        logs.manager().directories().forEach(directory -> directory.keepWrittenSince(context.deletionGate()::keptSinceMs));
+        ToLongFunction<PartitionLog> keptFrom = log -> context.deletionGate().keepsWhatBackupLacks() ? leader.backedUpEnd(log) : Long.MAX_VALUE;
+        logs.manager().directories().forEach(directory -> directory.keepFrom(keptFrom));
 
         TopicAdministration topics = partitions.topics();
         BackupMetadata metadata = new BackupMetadata(context.environment().store().get(), context.metadata(), partitions.metadataThread(),

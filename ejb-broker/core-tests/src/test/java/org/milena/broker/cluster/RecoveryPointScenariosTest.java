@@ -191,22 +191,6 @@ class RecoveryPointScenariosTest {
     }
 
     @Test
-    void aBrokerThatStartsWithoutItsBucketAppliesRetentionOnlyAfterTenMinutes() {
-        start();
-        topics.create(TOPIC, Map.of("retention.ms", "180000"), 1);
-        write("k", "v");
-        cluster.world.advance(90_000); // A record that the backup may lack would stay.
-        cluster.nodes.forEach(SimNode::kill);
-        cluster.bucket.when(call -> true, SimBucket.Outcome.FAILS);
-        cluster.nodes.forEach(SimNode::start);
-
-        cluster.world.advance(590_000);
-        assertThat(topics.read(TOPIC)).containsExactly("v");
-        cluster.world.advance(320_000);
-        assertThat(cluster.node(1).log(PARTITION).logStartOffset()).isEqualTo(1);
-    }
-
-    @Test
     void aHoldEndsAlthoughItsControllerHangs() {
         start();
         SimNode controller = topics.controller();

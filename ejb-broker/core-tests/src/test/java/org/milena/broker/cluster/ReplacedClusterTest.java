@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.backup.format.BackupSizes;
 
@@ -51,20 +55,17 @@ class ReplacedClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void withoutTheBucketItKeepsWhatTheBackupLacks(boolean restarts) {
+    @CsvSource({"0, false", "-30, false", "0, true"})
+    void withoutTheBucketItKeepsWhatTheBackupLacks(int clockChangeMinutes, boolean isTiered) {
         SimTieredTopic topic = start(1, 10 * RETENTION_MS);
-        SimNode broker = topic.leaderNode();
-        broker.disk().stampWritesWith(topic.cluster().world::millis);
+        topic.set("remote.storage.enable", String.valueOf(isTiered));
+        topic.bucket().when(call -> !call.key().contains("/backup/") && isTiered && topic.log().logEndOffset() > 0, SimBucket.Outcome.FAILS);
         topic.write("in the backup");
         topic.advance(5 * RETENTION_MS);
         topic.bucket().when(call -> true, SimBucket.Outcome.FAILS);
+        topic.leaderNode().clockOffsetMs = TimeUnit.MINUTES.toMillis(clockChangeMinutes);
         topic.write("the only copy");
-        if (restarts) {
-            broker.kill();
-            broker.start();
-            topic.awaitServing();
-        }
+        topic.leaderNode().clockOffsetMs = 0;
 
         topic.advance(40 * RETENTION_MS);
         assertThat(topic.log().logStartOffset()).isOne();
@@ -74,7 +75,53 @@ class ReplacedClusterTest {
     }
 
     @Test
-    void afterAStartItDeletesNoRecordsOnRequestUntilTheBucketHasAnswered() {
+    void afterAStartWithoutTheBucketItKeepsEverything() {
+        SimTieredTopic topic = start(1);
+        topic.advance(RETENTION_MS);
+        topic.bucket().when(call -> true, SimBucket.Outcome.FAILS);
+        topic.write("the only copy");
+        SimNode broker = topic.leaderNode();
+        broker.kill();
+        broker.start();
+        topic.awaitServing();
+
+        topic.advance(40 * RETENTION_MS);
+        assertThat(topic.log().logStartOffset()).isZero();
+
+        topic.bucket().recover();
+        topic.await("the retention", () -> topic.log().logStartOffset() == 1);
+    }
+
+    @Test
+    void withoutTheBucketItCompactsOnlyWhatTheBackupHas() {
+        SimTieredTopic topic = start(1);
+        topic.set("cleanup.policy", "compact");
+        topic.set("min.cleanable.dirty.ratio", "0");
+        writeSegments(topic, "old", "in the backup");
+        topic.advance(RETENTION_MS);
+        topic.bucket().when(call -> true, SimBucket.Outcome.FAILS);
+        writeSegments(topic, "the only copy", "the latest");
+        topic.advance(40 * RETENTION_MS);
+
+        topic.leaderNode().compact();
+        assertThat(topic.consume()).containsExactly("in the backup", "the only copy", "the latest");
+
+        topic.bucket().recover();
+        topic.advance(5 * RETENTION_MS);
+        topic.leaderNode().compact();
+        assertThat(topic.consume()).containsExactly("the latest");
+    }
+
+    private static void writeSegments(SimTieredTopic topic, String... values) {
+        for (String value : values) {
+            topic.write(new SimpleRecord(topic.cluster().world.millis(), Utils.utf8("key"), Utils.utf8(value)));
+            topic.roll(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterAStartItDeletesNoRecordsOnRequestUntilTheBucketHasAnsweredOrFailedForTenMinutes(boolean answers) {
         SimTieredTopic topic = start(1);
         SimNode broker = topic.leaderNode();
         topic.write("the only copy");
@@ -87,8 +134,10 @@ class ReplacedClusterTest {
         topic.advance(2_000);
         assertThat(topic.log().logStartOffset()).isZero();
 
-        topic.bucket().recover();
-        topic.advance(2_000);
+        if (answers) {
+            topic.bucket().recover();
+        }
+        topic.advance(answers ? 2_000 : 600_000);
         broker.sendRequest(SimAdmin.deleteRecords(topic.partition(), -1));
         topic.advance(2_000);
         assertThat(topic.log().logStartOffset()).isOne();

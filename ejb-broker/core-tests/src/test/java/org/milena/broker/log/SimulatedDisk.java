@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 
 /**
  * A disk in memory that may do what real ones do. A power cut keeps of each file what was forced and any number of the writes behind
@@ -82,7 +81,6 @@ public final class SimulatedDisk implements Disk {
     }
 
     private final class Inode {
-        long modifiedMs = LogFixture.START_MS;
         final long number = inodes++;
         final Content now = new Content();
         final Content durable = new Content();
@@ -92,7 +90,6 @@ public final class SimulatedDisk implements Disk {
     }
 
     private final Map<Path, Inode> files = new TreeMap<>();
-    private LongSupplier clock = () -> LogFixture.START_MS;
     private final Set<Path> directories = new LinkedHashSet<>();
     private final Map<Path, Inode> durableFiles = new HashMap<>();
     private final Map<Path, List<Change>> pendingEntries = new LinkedHashMap<>();
@@ -273,13 +270,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public synchronized long lastModified(Path file) {
-        return files.containsKey(file) ? files.get(file).modifiedMs : LogFixture.START_MS;
-    }
-
-    /** From now on a write sets its file's modification time, which is otherwise always the same. */
-    public synchronized void stampWritesWith(LongSupplier timeMs) {
-        clock = timeMs;
+    public long lastModified(Path file) {
+        return LogFixture.START_MS;
     }
 
     /** Directories are durable at once: the tests are about what is in them. */
@@ -406,7 +398,6 @@ public final class SimulatedDisk implements Disk {
                 }
                 inode.now.write(data, data.length, position);
                 inode.pending.add(new Pending(position, data));
-                inode.modifiedMs = clock.getAsLong();
                 if (missing > 0) {
                     throw new FullException("No space left on device", null);
                 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.milena.broker.backup.format.BackupException;
 import org.milena.broker.backup.format.ChainId;
 import org.milena.broker.backup.format.Decoder;
@@ -14,7 +15,9 @@ import org.milena.broker.backup.format.Encoder;
 import org.milena.broker.backup.format.PartitionId;
 import org.milena.broker.log.FileLogManager;
 import org.milena.broker.log.PartitionLog;
+import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.remote.RemoteLogManager;
+import org.milena.broker.replication.FollowedPartition;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
 import org.milena.broker.time.Timer;
@@ -49,6 +52,7 @@ public final class BackupLeader {
     private final IntSupplier maxOpenFiles;
     /** Ends holds. It is not the backup's scheduler, which may be encoding a large point. */
     private final Timer timer;
+    private final BackedUpOffsets backedUp;
     private final Map<ChainId, ChainUploader> uploaders = new ConcurrentHashMap<>();
     /** The last round of each chain. */
     private final Map<ChainId, Round> rounds = new HashMap<>();
@@ -60,6 +64,12 @@ public final class BackupLeader {
         this.remoteLogs = remoteLogs;
         this.maxOpenFiles = maxOpenFiles;
         this.timer = timer;
+        this.backedUp = new BackedUpOffsets(() -> BackupStatus.of(replicas.metadata()).newest().id());
+    }
+
+    /** The newest point is known to have the log's records below this offset. */
+    public long backedUpEnd(PartitionLog log) {
+        return backedUp.endOf(log);
     }
 
     /** See {@link FileLogManager#compactBelow}. */
@@ -93,6 +103,8 @@ public final class BackupLeader {
         uploaders.entrySet().removeIf(each -> !chains.contains(each.getKey()) && !each.getValue().isBusy());
         rounds.keySet().retainAll(uploaders.keySet());
         Collection<Partition> led = replicas.partitions();
+        backedUp.onRound(round.plans.stream().map(plan -> plan.point().toString()).toList(),
+                Stream.concat(led.stream().map(Partition::log), replicas.followed().stream().map(FollowedPartition::log)).toList());
         for (Plan plan : round.plans) {
             ChainUploader uploader = uploaders.computeIfAbsent(plan.point().chain(), chain -> new ChainUploader(environment, maxOpenFiles));
             if (uploader.isBusy()) {

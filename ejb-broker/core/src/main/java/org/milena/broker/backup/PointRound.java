@@ -83,8 +83,19 @@ final class PointRound {
     private CompletableFuture<Boolean> prepare(int broker, List<PartitionId> partitions, List<ChainWriter> chains, List<ChainId> continued) {
         Encoder plans = new Encoder();
         plans.list(chains, chain -> chain.plan(partitions).write(plans)).list(continued, chain -> plans.text(chain.toString()));
-        return send(broker, Step.PREPARE, plans).handle((response, error) ->
-                error == null ? brokers.add(broker) : absences.add(about(broker, BackupEnvironment.describe(error))));
+        return send(broker, Step.PREPARE, plans).handle((response, error) -> {
+            recordPrepared(broker, error);
+            return null;
+        });
+    }
+
+    /** @param error null if the broker is prepared */
+    private void recordPrepared(int broker, Throwable error) {
+        if (error == null) {
+            brokers.add(broker);
+        } else {
+            absences.add(about(broker, BackupEnvironment.describe(error)));
+        }
     }
 
     private static String about(int broker, String problem) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -33,7 +33,7 @@ final class FileLogDirectory implements LogDirectory {
     private final AtomicBoolean flushCheckRequested = new AtomicBoolean(true);
     private volatile DirectoryCleaner cleaner;
     private volatile Scrub scrub;
-    private volatile LongSupplier keptSinceMs = () -> Long.MAX_VALUE;
+    private volatile ToLongFunction<PartitionLog> keptFrom = log -> Long.MAX_VALUE;
     private volatile boolean holdsDamage;
     private volatile boolean closing;
     private volatile Uuid id = Uuid.ZERO_UUID;
@@ -112,12 +112,13 @@ final class FileLogDirectory implements LogDirectory {
     }
 
     @Override
-    public void keepWrittenSince(LongSupplier timeMs) {
-        keptSinceMs = timeMs;
+    public void keepFrom(ToLongFunction<PartitionLog> offset) {
+        keptFrom = offset;
     }
 
-    long keptSinceMs() {
-        return keptSinceMs.getAsLong();
+    /** The offset from which retention and compaction must keep a log for now. */
+    long keptFrom(PartitionLog log) {
+        return Math.max(keptFrom.applyAsLong(log), log.logStartOffset());
     }
 
     DirectoryCleaner cleaner() {

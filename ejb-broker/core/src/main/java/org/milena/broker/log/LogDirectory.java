@@ -2,7 +2,7 @@ package org.milena.broker.log;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 
 /** One of {@code log.dirs}. Fails as a whole: after a failed write or fsync it is offline until the next start. */
@@ -47,8 +47,8 @@ public interface LogDirectory {
         return Optional.empty();
     }
 
-    /** From now on retention and compaction keep each log from its first segment that was written at that time or later. It must not block. */
-    default void keepWrittenSince(LongSupplier timeMs) {
+    /** From now on retention and compaction keep each log from the offset that the function returns. It must not block. */
+    default void keepFrom(ToLongFunction<PartitionLog> offset) {
     }
 
     /** Group commit: fsyncs are shared by all who wait. */

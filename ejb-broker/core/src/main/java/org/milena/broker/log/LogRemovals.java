@@ -108,7 +108,7 @@ final class LogRemovals {
         List<LogSegment> due;
         synchronized (lock) {
             // Chosen and removed at once: a record that came in between would go with its segment.
-            due = Retention.due(segments, log, config, nowMs, Math.min(bound, Retention.keptFrom(log)));
+            due = Retention.due(segments, log, config, nowMs, Math.min(bound, log.directory().keptFrom(log)));
             if (due.isEmpty() || !config.equals(log.config())) { // a group may have been named meanwhile
                 return 0;
             }

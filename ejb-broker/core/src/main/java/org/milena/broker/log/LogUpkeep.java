@@ -110,7 +110,7 @@ final class LogUpkeep {
             return false;
         }
         try {
-            ToLongFunction<PartitionLog> limit = log -> Math.min(compactionLimit.applyAsLong(log), Retention.keptFrom((SegmentedLog) log));
+            ToLongFunction<PartitionLog> limit = log -> Math.min(compactionLimit.applyAsLong(log), directory.keptFrom(log));
             return cleaner.cleanOnce(online(directory).stream().map(log -> new LogCompaction(log, directory, isFullyReplicated, limit)).toList());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "Compaction in " + directory.path() + " failed and will be retried", e);

@@ -203,7 +203,7 @@ public final class RemoteTier {
      */
     public long expiredEnd(LogConfig config, long nowMs, long bound, boolean byTime) throws IOException {
         long expired = log.logStartOffset();
-        long limit = Math.min(bound, Retention.keptFrom(log));
+        long limit = Math.min(bound, log.directory().keptFrom(log));
         long surplus = config.retentionBytes() >= 0 ? log.size() - config.retentionBytes() : 0;
         long logEnd = log.logEndOffset();
         List<LogSegment> all = List.copyOf(log.segments());

@@ -66,16 +66,6 @@ final class Retention {
         return all.subList(0, due);
     }
 
-    /** The offset from which retention and compaction must keep a log for now; see {@link LogDirectory#keepWrittenSince}. */
-    static long keptFrom(SegmentedLog log) {
-        long sinceMs = log.directory().keptSinceMs();
-        if (sinceMs == Long.MAX_VALUE) {
-            return Long.MAX_VALUE;
-        }
-        return log.segments().stream().filter(segment -> segment.modifiedMs() >= sinceMs).findFirst()
-                .map(segment -> Math.max(segment.baseOffset(), log.logStartOffset())).orElse(Long.MAX_VALUE);
-    }
-
     /** The local retention counts from here. A timestamp in the future must not keep a segment on the disk. */
     static long localTimestamp(LogSegment segment, long nowMs) throws IOException {
         long timestamp = segment.retentionTimestamp();

@@ -12,14 +12,13 @@ import org.milena.broker.metadata.BackupStatus;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.Restore;
 import org.milena.broker.time.BrokerClock;
-import org.milena.broker.time.ClusterClock;
 import org.milena.broker.time.Timer;
 
 /**
  * Whether this broker may delete records, on its disks or in the bucket. A fenced cluster may not, because it has the only copy of the records that
  * came after the restored point. A cluster that was down during the restore learns of its fence only from the bucket. So with the backup on, the
  * gate is closed from the start until the bucket has answered, or has failed for ten minutes. While the bucket fails, the cluster may be replaced
- * unnoticed, so retention and compaction {@linkplain #keptSinceMs keep what the backup lacks}.
+ * unnoticed, so retention and compaction {@linkplain #keepsWhatBackupLacks keep what the backup lacks}.
  *
  * <p>The controller puts a fence into the metadata. Each broker also keeps asking the bucket, because the cluster may have been replaced for the very
  * reason that it has no database or no controller. Thread-safe; nothing blocks.
@@ -29,7 +28,7 @@ public final class DeletionGate {
     private enum Finding { NONE_YET, FENCED, NOT_FENCED }
 
     private static final Logger LOG = System.getLogger(DeletionGate.class.getName());
-    /** A bucket that fails must not stop all retention. */
+    /** A bucket that fails must not keep an operator from deleting records. */
     private static final long PATIENCE_MS = 600_000;
     private static final long POLL_MS = 5_000;
     /** A response that is older says nothing about a fence. */
@@ -114,13 +113,10 @@ public final class DeletionGate {
         return clock.monotonicMillis() - answeredMs > TRUSTED_MS;
     }
 
-    /** Retention and compaction must keep the segments that were written at this time or later; {@link Long#MAX_VALUE} if there are none. */
-    public long keptSinceMs() {
-        if (!canBeFenced() || (finding == Finding.NOT_FENCED && !isSilent())) {
-            return Long.MAX_VALUE;
-        }
-        long pointMs = BackupStatus.of(metadata.get()).newest().timeMs();
-        return pointMs == 0 ? Long.MAX_VALUE : pointMs - ClusterClock.TOLERANCE_MS; // Without a point, no site can take its place.
+    /** Whether retention and compaction must keep the records that the newest point lacks. Without a point, no site can take this one's place. */
+    public boolean keepsWhatBackupLacks() {
+        boolean isKnownUnfenced = finding == Finding.NOT_FENCED && !isSilent();
+        return canBeFenced() && !isKnownUnfenced && !BackupStatus.of(metadata.get()).newest().id().isEmpty();
     }
 
     private boolean canBeFenced() {

@@ -133,6 +133,7 @@ final class Clustered implements Topology {
         cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
 
         controllership = topics.join(clusterId, store.view().members(), logs.lastStop(), replicas, peers, timer, this::wakeHeartbeats);
+        logs.manager().directories().forEach(directory -> directory.damage().expectComparisons());
         repairs = new ReplicaRepairs.Environment(logs.manager(), replicas, peers, () -> new Follower(nodeId, topics.incarnation()),
                 controllership::reportReplicas);
         membership = new Membership(store, nodeId, topics.incarnation(), sessionTimeoutMs, context.clock(), controllership);

@@ -99,6 +99,7 @@ class TieredUploadsTest {
         topic.cluster().node(1).kill();
         topic.advance(10_000);
         topic.cluster().node(1).start();
+        topic.advance(2_000); // Compaction waits until the broker knows that no replica can confirm its last batches.
         topic.write(new SimpleRecord(Utils.utf8("key"), Utils.utf8("b")));
         topic.write(new SimpleRecord(Utils.utf8("key"), Utils.utf8("c")));
         topic.write(new SimpleRecord(Utils.utf8("last"), Utils.utf8("e")));

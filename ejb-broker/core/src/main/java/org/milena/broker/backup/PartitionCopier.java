@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.Extent;
 import org.milena.broker.backup.format.Run;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.LogRead;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
@@ -160,6 +162,9 @@ final class PartitionCopier {
     }
 
     private LogRead readVerified(long offset) {
+        if (LogIntegrity.of(log).filter(integrity -> integrity.awaitsComparison(offset, cut.highWatermark())).isPresent()) {
+            throw new KafkaStorageException("Its last batches before a crash have not been compared with another replica yet");
+        }
         LogRead read = log.read(offset, runBytes, cut.highWatermark(), true);
         try {
             read.verify();

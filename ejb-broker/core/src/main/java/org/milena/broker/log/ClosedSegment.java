@@ -74,6 +74,15 @@ public final class ClosedSegment {
         return rules.violation(batches, at);
     }
 
+    /** Compares the whole segment with its checksum. */
+    public void verify() throws IOException {
+        try {
+            log.integrity().verify(segment);
+        } catch (DamagedLogException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     /** Whether the segment holds every offset up to its end. */
     public boolean isDense() {
         return rules.isDense();

@@ -21,6 +21,7 @@ public final class DirectoryDamage {
     private final Set<SegmentedLog> uncompared = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> unopened = ConcurrentHashMap.newKeySet();
     private volatile boolean hasLostRecords;
+    private volatile boolean comparesTails;
 
     /** Whether a log has turned out at its start to lack records that it had. */
     public boolean hasLostRecords() {
@@ -50,6 +51,15 @@ public final class DirectoryDamage {
     public List<PartitionLog> uncompared() {
         uncompared.removeIf(log -> log.closed() || log.integrity().uncomparedFrom() == LogIntegrity.ALL_COMPARED);
         return uncompared.stream().sorted(Comparator.comparing(log -> log.topicPartition().toString())).map(PartitionLog.class::cast).toList();
+    }
+
+    /** The broker is in a cluster. This must precede its first compaction. */
+    public void expectComparisons() {
+        comparesTails = true;
+    }
+
+    boolean comparesTails() {
+        return comparesTails;
     }
 
     void awaitComparison(SegmentedLog log) {

@@ -32,19 +32,7 @@ final class LogCompaction implements CleanableLog {
 
         @Override
         public int verify() throws IOException {
-            SegmentCheck check = new SegmentCheck(log.integrity().rules(segment), segment.size(), (batch, at, position, bytes) -> { });
-            Disk.Handle handle = segment.log().acquire();
-            try {
-                check.advance(handle, Long.MAX_VALUE);
-            } finally {
-                segment.log().release();
-            }
-            if (!check.damage().isEmpty()) {
-                throw segment.damaged(check.damage().get(0).position(), check.damage().get(0).cause());
-            }
-            if (segment.checksum() != SegmentChecksums.UNKNOWN && segment.checksum() != check.checksum()) {
-                throw segment.damaged(0, "its batches are valid, but not those that were written");
-            }
+            log.integrity().verify(segment);
             return segment.size();
         }
 
@@ -117,7 +105,7 @@ final class LogCompaction implements CleanableLog {
     @Override
     public long stableOffset() {
         long stableOffset = log.stableOffset(); // First, so that a limit which is set meanwhile is not below it.
-        return Math.min(stableOffset, limit.applyAsLong(log));
+        return Math.min(Math.min(stableOffset, log.integrity().confirmedEnd()), limit.applyAsLong(log));
     }
 
     @Override

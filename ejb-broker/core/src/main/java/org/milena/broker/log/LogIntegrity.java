@@ -45,6 +45,7 @@ public final class LogIntegrity {
     private volatile String suspicion;
     private volatile int unconfirmedEpoch;
     private volatile long uncomparedFrom;
+    private volatile boolean isOnlyInSync;
     private final long endAtStart;
     private volatile boolean hasHadDamage;
     private volatile boolean isUnrepairable;
@@ -115,6 +116,23 @@ public final class LogIntegrity {
     /** No batch below this offset needs a comparison any more. */
     public void setComparedBelow(long offset) {
         uncomparedFrom = offset >= uncomparedEnd() ? ALL_COMPARED : offset;
+    }
+
+    /**
+     * Compaction, uploads and recovery points stop at this offset, because no comparison could undo them. They do not wait for a replica that is
+     * out of sync. {@link Long#MAX_VALUE} if there is no limit.
+     */
+    public long confirmedEnd() {
+        return log.directory().damage().comparesTails() && !isOnlyInSync ? uncomparedFrom : ALL_COMPARED;
+    }
+
+    /** Whether some of these offsets lie between {@link #confirmedEnd} and the appends since the start. */
+    public boolean awaitsComparison(long from, long end) {
+        return end > confirmedEnd() && from < uncomparedEnd();
+    }
+
+    public void setOnlyInSync(boolean value) {
+        isOnlyInSync = value;
     }
 
     /** Whether compaction may have changed or removed batches, here or on another replica. */
@@ -225,6 +243,27 @@ public final class LogIntegrity {
     private void watch() {
         hasHadDamage = true;
         log.directory().damage().watch(log);
+    }
+
+    /**
+     * Reads a whole segment, before it is rewritten or uploaded. Its new checksum would make damage look sound.
+     *
+     * @throws DamagedLogException the scrub then checks the segment at once
+     */
+    void verify(LogSegment segment) throws IOException {
+        SegmentCheck check = new SegmentCheck(rules(segment), segment.size(), (batch, at, position, bytes) -> { });
+        Disk.Handle handle = segment.log().acquire();
+        try {
+            check.advance(handle, Long.MAX_VALUE);
+        } finally {
+            segment.log().release();
+        }
+        if (!check.damage().isEmpty()) {
+            throw segment.damaged(check.damage().get(0).position(), check.damage().get(0).cause());
+        }
+        if (segment.checksum() != SegmentChecksums.UNKNOWN && segment.checksum() != check.checksum()) {
+            throw segment.damaged(0, "its batches are valid, but not those that were written");
+        }
     }
 
     /** Checks the segments in which a reader has met damage. */

@@ -153,7 +153,8 @@ public final class RemoteTier {
         Iterator<LogSegment> segments = log.segmentsAround(offset).iterator();
         LogSegment segment = segments.hasNext() ? segments.next() : null;
         long end = segments.hasNext() ? segments.next().baseOffset() : Long.MAX_VALUE;
-        if (segment == null || offset < log.localStartOffset() || end > log.stableOffset() || !hasLagged(segment, end)) {
+        long limit = Math.min(log.stableOffset(), log.integrity().confirmedEnd());
+        if (segment == null || offset < log.localStartOffset() || end > limit || !hasLagged(segment, end)) {
             return Optional.empty();
         }
         if (log.recoveryPoint() < log.highWatermark()) { // also the markers in later segments, whose outcomes the object records

@@ -49,6 +49,7 @@ final class SegmentObject implements ObjectContent {
         if (segment.isDense() && indexer.nextOffset < segment.endOffset()) {
             throw damaged(length, "it ends at offset " + indexer.nextOffset);
         }
+        segment.verify();
         index = indexer.builder.build(segment.aborted(from));
         snapshot = segment.producerSnapshot();
         entry = new RemoteSegment(from, segment.endOffset(), leaderEpoch, objectId, length, RemoteSegment.Part.of(index),

@@ -86,6 +86,7 @@ public final class TailComparison {
     private CompletableFuture<Verdict> compareNext(PartitionLog log) {
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         PartitionImage state = state(log);
+        integrity.setOnlyInSync(state != null && state.isr().equals(List.of(replicas.broker())));
         if (state == null || !integrity.isSound() || !state.isr().contains(replicas.broker())) {
             return CompletableFuture.completedFuture(Verdict.NONE_YET);
         }

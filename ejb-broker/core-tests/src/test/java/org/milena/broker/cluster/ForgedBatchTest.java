@@ -1,0 +1,92 @@
+package org.milena.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.milena.broker.log.PartitionLog;
+import org.milena.broker.log.RemoteTier;
+
+/** A block that holds another valid batch passes every CRC. It must not get a new checksum from an upload or a compaction. */
+class ForgedBatchTest {
+
+    private static final Map<String, String> COMPACTED = Map.of("remote.storage.enable", "false", "cleanup.policy", "compact",
+            "min.cleanable.dirty.ratio", "0");
+
+    private SimTieredTopic topic;
+    private long timestamp;
+
+    private void write(Map<String, String> configs) {
+        topic = SimTieredTopic.on(3, configs);
+        timestamp = topic.cluster().world.millis();
+        topic.write(new SimpleRecord(timestamp, Utils.utf8("key"), Utils.utf8("value")));
+    }
+
+    private void forge() {
+        new SimDiskDamage(topic.cluster()).forgeBatch(topic.cluster().node(1), topic.partition().toString());
+    }
+
+    /** The damaged broker leads again. */
+    private void crashAndForge() {
+        List<SimNode> nodes = topic.cluster().nodes;
+        nodes.forEach(SimNode::kill);
+        forge();
+        nodes.forEach(SimNode::start);
+        topic.awaitLeader(1);
+        topic.await("the commit", () -> topic.log(1).highWatermark() == 1);
+    }
+
+    private void assertArchivedAsWritten() {
+        topic.awaitUploaded(1);
+        topic.awaitEmptyDisks();
+        topic.consume();
+        assertThat(((MemoryRecords) topic.fetch(0).records()).records()).singleElement().matches(record -> record.timestamp() == timestamp);
+    }
+
+    private long timestampIn(PartitionLog log) {
+        return SimPeers.copy(log.read(0, 1 << 20, 1, true)).records().iterator().next().timestamp();
+    }
+
+    @Test
+    void anUploadComparesTheSegmentWithItsChecksum() {
+        write(Map.of());
+        forge();
+        topic.roll(1);
+        assertArchivedAsWritten();
+    }
+
+    @Test
+    void afterACrashAnUploadWaitsForTheComparison() throws IOException {
+        write(Map.of());
+        crashAndForge();
+        topic.roll(1);
+        assertThat(RemoteTier.of(topic.log(1)).orElseThrow().segmentToUpload(0)).isEmpty();
+        assertArchivedAsWritten();
+    }
+
+    @Test
+    void afterACrashCompactionWaitsForTheComparison() {
+        write(COMPACTED);
+        crashAndForge();
+        topic.roll(1);
+
+        assertThat(topic.cluster().node(1).compact()).isFalse();
+        topic.advance(30_000);
+        assertThat(topic.logs()).hasSize(3).allMatch(log -> timestampIn(log) == timestamp);
+    }
+
+    @Test
+    void theOnlyReplicaInSyncDoesNotWait() {
+        write(Map.of("min.insync.replicas", "1"));
+        topic.cluster().nodes.forEach(SimNode::kill);
+        topic.cluster().node(1).start();
+        topic.awaitServing();
+        topic.awaitUploaded(1);
+        assertThat(topic.consume()).containsExactly("value");
+    }
+}

@@ -92,8 +92,8 @@ public class TopicResource {
     public CompletionStage<Response> create(NewTopicInput topic, @Context UriInfo uriInfo) {
         Caller caller = me.caller();
         String location = Links.itemUrl(uriInfo, topic.name());
-        return replies.respond(topics.create(caller, topic.toNewTopic()).thenCompose(done -> topics.summary(caller, topic.name())),
-                created -> Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, location).entity(TopicView.of(created)).build());
+        return replies.respond(topics.create(caller, topic.toNewTopic()).thenCompose(done -> ChangedTopic.read(topics, caller, topic.name(), 1)),
+                created -> Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, location).entity(created).build());
     }
 
     @GET
@@ -104,10 +104,10 @@ public class TopicResource {
 
     @PATCH
     @Path("{topic}")
-    public CompletionStage<TopicView> addPartitions(@PathParam("topic") String topic, PartitionCountInput input) {
+    public CompletionStage<Response> addPartitions(@PathParam("topic") String topic, PartitionCountInput input) {
         Caller caller = me.caller();
-        return replies.respond(topics.addPartitions(caller, topic, input.partitions()).thenCompose(done -> topics.summary(caller, topic)),
-                TopicView::of);
+        return replies.respond(topics.addPartitions(caller, topic, input.partitions())
+                .thenCompose(done -> ChangedTopic.read(topics, caller, topic, input.partitions())), changed -> Response.ok(changed).build());
     }
 
     @DELETE

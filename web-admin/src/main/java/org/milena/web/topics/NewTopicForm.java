@@ -127,7 +127,13 @@ public class NewTopicForm {
         List<String> messages = warnings(configs, replicas, getDefaults());
         String created = create(new NewTopic(topic, partitionCount, replicas, configs));
         messages.add(0, Texts.of("Topics", configs.isEmpty() ? "created" : "created.with", topic, describe(configs)));
-        notices.addAndRedirect(String.join(" ", messages), CurrentUrl.of(jmsKind.equals("queue") ? "queue" : "topic", "name", created));
+        String page = CurrentUrl.of(jmsKind.equals("queue") ? "queue" : "topic", "name", created);
+        notices.addAndRedirect(String.join(" ", messages), isVisible(created) ? page : CurrentUrl.of("topics"));
+    }
+
+    /** A broker that is slow or cut off from the metadata database may not know the new topic yet. */
+    private boolean isVisible(String topic) {
+        return Await.result(topics.describe(me.caller(), topic).handle((found, error) -> error == null));
     }
 
     /** Returns the name of the Kafka topic. */

@@ -56,8 +56,13 @@ public final class MigrationResource {
     public List<Status> list(@Context HttpServletRequest request, @Context HttpHeaders headers) {
         Caller caller = manager(request);
         Connectors connectors = new Connectors(supervisor.require(), headers);
-        return connectors.plans().stream().filter(plan -> Creator.mayChange(caller, supervisor.require().storedConfig(plan.recordsConnector())))
-                .map(connectors::brief).toList();
+        List<Plan> plans = connectors.plans().stream()
+                .filter(plan -> Creator.mayChange(caller, supervisor.require().storedConfig(plan.recordsConnector()))).toList();
+        try {
+            return plans.isEmpty() ? List.of() : run(request, headers, (migrations, own) -> migrations.list(plans));
+        } catch (MigrationException unmeasured) {
+            return plans.stream().map(connectors::brief).toList();
+        }
     }
 
     @POST

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -169,6 +170,30 @@ final class Migrations {
         wanted.stream().filter(name -> !existing.contains(name)).findFirst().ifPresent(name -> {
             throw invalid("The source has no " + what + " " + name + ", or its user cannot see it.");
         });
+    }
+
+    /** The brief status of each migration, with its lag if that can be measured within seconds. */
+    List<Status> list(List<Plan> plans) {
+        List<Optional<Progress>> measured = ListedLags.measure(plans.stream().map(this::measurement).toList());
+        List<Status> statuses = new ArrayList<>();
+        for (int i = 0; i < plans.size(); i++) {
+            Status brief = connectors.brief(plans.get(i));
+            statuses.add(measured.get(i).map(brief::withLag).orElse(brief));
+        }
+        return statuses;
+    }
+
+    /** Connect's API can be called only on the request's thread. */
+    private Callable<Optional<Progress>> measurement(Plan plan) {
+        if (plan.completed()) {
+            return Optional::empty;
+        }
+        var copied = connectors.copiedOffsets(plan);
+        return () -> {
+            try (Cluster source = Cluster.source(plan.source()); Cluster target = target()) {
+                return Optional.of(Progress.measure(plan, source, target, copied));
+            }
+        };
     }
 
     Status status(Plan plan) {

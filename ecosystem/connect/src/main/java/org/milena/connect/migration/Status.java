@@ -20,7 +20,7 @@ public record Status(String name, String bootstrapServers, State state, String e
     /** STARTING, COPYING and CAUGHT_UP follow from the connectors, the lag and the comparison. Only the cut-over leads to COMPLETED. */
     public enum State { STARTING, COPYING, CAUGHT_UP, FAILED, COMPLETED }
 
-    /** The lag is in offsets. It is 0 exactly if every committed record was copied. */
+    /** The lag is in offsets. It is 0 exactly if every committed record was copied, and -1 if it was not measured. */
     public record Topic(String name, int partitions, long lag) {
     }
 
@@ -51,8 +51,14 @@ public record Status(String name, String bootstrapServers, State state, String e
 
     /** The status without the figures that need the source. */
     static Status brief(Plan plan, State state, String error) {
-        return new Status(plan.name(), plan.bootstrapServers(), state, error, 0, plan.connectors(),
-                plan.topics().stream().map(topic -> new Topic(topic, 0, 0)).toList(), List.of(), null, error == null ? List.of() : List.of(error),
+        long lag = state == State.COMPLETED ? 0 : -1;
+        return new Status(plan.name(), plan.bootstrapServers(), state, error, lag, plan.connectors(),
+                plan.topics().stream().map(topic -> new Topic(topic, 0, lag)).toList(), List.of(), null, error == null ? List.of() : List.of(error),
                 plan.warnings(), plan.report().comparison(), plan.report().leftBehind());
+    }
+
+    Status withLag(Progress progress) {
+        return new Status(name, bootstrapServers, state, error, progress.lag(), connectors, progress.topics(), groups, schemas, blockers, warnings,
+                comparison, leftBehind);
     }
 }

@@ -367,6 +367,9 @@ class MigrationTest {
         awaitStatus("changed", "CAUGHT_UP", "\"blockers\":[]");
         Wait.until("the stop", () -> worker.send("PUT", "/connectors/migration-changed-records/stop", null).status() == 204);
         awaitStatus("changed", "is STOPPED");
+        sendOneRecord(List.of("widened"));
+        Wait.untilAsserted("the listed lag", () -> assertThat(ok(worker.get(ROUTES)))
+                .anyMatch(listed -> listed.path("name").asText().equals("changed") && listed.path("lag").asLong() == 1));
 
         source.deleteTopics(List.of("recreated")).all().get();
         create(new NewTopic("recreated", 1, (short) 1));

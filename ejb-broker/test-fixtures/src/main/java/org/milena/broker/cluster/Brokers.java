@@ -88,6 +88,11 @@ public final class Brokers implements AutoCloseable {
         storeHandles.values().forEach(handle -> handle.failWith(error));
     }
 
+    /** A broker's own access to the metadata store. */
+    public InMemoryMetadataStore storeOf(int id) {
+        return storeHandles.get(id);
+    }
+
     /** Shuts a running broker down, and keeps its data. */
     public void stop(int id) {
         running.remove(id).close();

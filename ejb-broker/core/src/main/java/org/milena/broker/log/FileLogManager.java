@@ -92,7 +92,7 @@ public final class FileLogManager implements LogManager {
             throw new KafkaStorageException("No log directory is usable: " + directories.stream().map(d -> d.failure().orElse("")).toList());
         }
         LOG.log(System.Logger.Level.INFO, "{0} partitions opened in {1} ms; {2} MiB read to recover them", String.valueOf(logs.size()),
-                String.valueOf(clock.millis() - begin), String.valueOf(loader.scannedBytes() >> 20));
+                String.valueOf(clock.millis() - begin), String.valueOf(loader.progress().scannedBytes() >> 20));
     }
 
     private void openAll(int share, List<CompletableFuture<Void>> opening, MoveRecovery interrupted) {
@@ -129,8 +129,10 @@ public final class FileLogManager implements LogManager {
             if (path.getFileName().toString().endsWith(LogNames.DELETE_DIRECTORY)) {
                 directory.trash().add(path, clock.millis());
             } else if (partition.isPresent() && disk.isDirectory(path)) {
+                loader.progress().onLogFound();
                 opening.add(CompletableFuture.runAsync(() -> {
                     load(directory, partition.get(), path, clean, compacted.get(partition.get()));
+                    loader.progress().onLogLoaded();
                 }, options.recovery()));
             }
         }

@@ -5,7 +5,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.milena.broker.time.BrokerClock;
@@ -17,17 +16,17 @@ final class LogLoader {
 
     private final LogConfig config;
     private final BrokerClock clock;
-    private final LongAdder scannedBytes = new LongAdder();
+    private final LoadProgress progress;
 
     /** @param config applies until the metadata is known */
     LogLoader(LogConfig config, BrokerClock clock) {
         this.config = config;
         this.clock = clock;
+        this.progress = new LoadProgress(clock);
     }
 
-    /** What unclean stops have made this loader read. */
-    long scannedBytes() {
-        return scannedBytes.sum();
+    LoadProgress progress() {
+        return progress;
     }
 
     /**
@@ -55,8 +54,7 @@ final class LogLoader {
         DirectoryCheckpoints points = directory.checkpoints();
         LogRecovery recovery = new LogRecovery(directory, partition, path, isClean, points.recoveryPoint(partition), points.logStart(partition),
                 clock.millis());
-        LoadedLog loaded = recovery.load();
-        scannedBytes.add(recovery.scannedBytes());
+        LoadedLog loaded = recovery.reportingTo(progress::onScanned).load();
         SegmentedLog log = new SegmentedLog(loaded, directory, config, clock);
         if (log.logEndOffset() < points.highWatermark(partition) && log.integrity().copy() == LogIntegrity.Copy.NONE) {
             directory.damage().onLostRecords();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
@@ -64,7 +65,7 @@ final class LogRecovery {
     private boolean torn;
     private String tornWhy;
     private boolean scanned;
-    private long scannedBytes;
+    private LongConsumer onScanned = bytes -> { };
     /** From here on the disk had no space for the indexes: the log flushes them again. */
     private long unfinishedFrom = Long.MAX_VALUE;
 
@@ -237,9 +238,10 @@ final class LogRecovery {
         return from;
     }
 
-    /** What an unclean stop made {@link #load} read of the log. */
-    long scannedBytes() {
-        return scannedBytes;
+    /** Reports what an unclean stop makes {@link #load} read of each segment. */
+    LogRecovery reportingTo(LongConsumer scannedBytes) {
+        onScanned = scannedBytes;
+        return this;
     }
 
     private long createFirst() throws IOException {
@@ -494,7 +496,7 @@ final class LogRecovery {
         Disk.Handle handle = segment.log().acquire();
         try {
             int from = resume(segment, handle, size, modified);
-            scannedBytes += size - from;
+            onScanned.accept(size - from);
             long first = from == 0 ? expected : header(handle, from).getLong(0);
             scanned = true;
             SegmentScanner scanner = new SegmentScanner(handle::read, from == 0 ? 0 : recoveryPoint, first, !mayHaveGaps(), this::epochViolation);

@@ -1,12 +1,12 @@
 package org.milena.broker.ejb;
 
-import java.lang.System.Logger.Level;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.backup.format.BackupException;
+import org.milena.broker.log.StartProgress;
 
 /**
  * Lets a restored broker wait until another node has imported the recovery point's metadata. It gives up before the application server abandons the
@@ -16,14 +16,16 @@ import org.milena.broker.backup.format.BackupException;
  */
 record ImportWait(long timeoutMs, BooleanSupplier isStopping) {
 
-    private static final System.Logger LOG = System.getLogger(ImportWait.class.getName());
-
     private static final long POLL_MS = 200;
     /** WildFly's default. Payara's asadmin waits twice as long. */
     private static final long DEPLOYMENT_TIMEOUT_SECONDS = 300;
 
-    /** Leaves a fifth of the deployment's time to the server and to the rest of the start. */
+    /** Leaves a fifth of the deployment's time to the server and to the rest of the start. The launcher counts from the last progress. */
     static ImportWait ofThisServer() {
+        Long withoutProgressSeconds = Long.getLong("org.milena.start.timeout");
+        if (withoutProgressSeconds != null) {
+            return new ImportWait(TimeUnit.SECONDS.toMillis(withoutProgressSeconds) * 4 / 5, ImportWait::isJvmShuttingDown);
+        }
         long limitMs = TimeUnit.SECONDS.toMillis(Long.getLong("jboss.as.management.blocking.timeout", DEPLOYMENT_TIMEOUT_SECONDS));
         long nowMs = System.currentTimeMillis();
         long beginMs = BrokerStatus.current().phases().stream().mapToLong(BrokerStatus.Phase::beginMs).min().orElse(nowMs);
@@ -47,8 +49,7 @@ record ImportWait(long timeoutMs, BooleanSupplier isStopping) {
     void await(Supplier<OptionalInt> attempt) {
         long beginNanos = System.nanoTime();
         OptionalInt importer = attempt.get();
-        importer.ifPresent(node -> LOG.log(Level.INFO, "This broker waits for node {0} to import the recovery point. Start that node",
-                String.valueOf(node)));
+        importer.ifPresent(node -> StartProgress.report("This broker waits for node " + node + " to import the recovery point. Start that node"));
         while (importer.isPresent()) {
             long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
             if (waitedMs >= timeoutMs) {

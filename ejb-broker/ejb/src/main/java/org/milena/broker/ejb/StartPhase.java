@@ -1,11 +1,16 @@
 package org.milena.broker.ejb;
 
 import java.lang.System.Logger.Level;
+import java.net.SocketTimeoutException;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Phase;
+import org.milena.persistence.DatabaseException;
 
 /** Measures a part of the start, and says in one line of the log why it failed: servers bury the cause in their own stack traces. */
 final class StartPhase {
@@ -35,8 +40,17 @@ final class StartPhase {
 
     private static String explain(Parts parts, Throwable failure) {
         String message = String.valueOf(failure.getMessage());
+        if (!(failure instanceof DatabaseException) && isDatabaseTimeout(failure)) {
+            return "The metadata database did not respond in time. It commits nothing while a required synchronous standby is missing ("
+                + message + ")";
+        }
         return parts.find(Settings.class).filter(settings -> failure instanceof ConfigException)
             .map(settings -> new SettingsReview(settings).withPlaces(message)).orElse(message);
+    }
+
+    private static boolean isDatabaseTimeout(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20)
+            .anyMatch(cause -> cause instanceof SQLException && cause.getCause() instanceof SocketTimeoutException);
     }
 
     /**

@@ -34,6 +34,7 @@ import org.milena.protocol.tls.CertifiedKey;
 /** The generated certificate authority of one cluster. All its keys are ECDSA P-256. */
 record Authority(CertifiedKey root) {
 
+    private static final String NAME_PREFIX = "CN=Milena CA ";
     private static final Duration LIFETIME = Duration.ofDays(20 * 365);
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
     private static final int MAX_COMMON_NAME = 64;
@@ -42,11 +43,20 @@ record Authority(CertifiedKey root) {
     static Authority generate(Instant now) throws GeneralSecurityException, IOException {
         KeyPair keys = newKeys();
         // OpenSSL looks authorities up by name, so a client of two clusters needs two names.
-        X500Principal name = new X500Principal("CN=Milena CA " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+        X500Principal name = new X500Principal(NAME_PREFIX + HexFormat.of().toHexDigits(RANDOM.nextInt()));
         X509v3CertificateBuilder builder = builder(name, name, keys, now, now.plus(LIFETIME))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new Authority(new CertifiedKey(keys.getPrivate(), List.of(sign(builder, keys.getPrivate()))));
+    }
+
+    /** Whether the certificate is that of a generated authority, or was issued by one. */
+    static boolean isGenerated(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().getName().startsWith(NAME_PREFIX);
+    }
+
+    X509Certificate certificate() {
+        return root.chain().get(0);
     }
 
     /** A new key, with a server certificate that expires no later than the authority. */

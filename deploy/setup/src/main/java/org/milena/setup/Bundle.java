@@ -7,9 +7,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
@@ -23,9 +25,10 @@ import org.milena.protocol.tls.Pem;
  *
  * @param configs    the broker's configs, except for those that {@link SecureSetup} derives from its address and certificate
  * @param key        the broker's key, with a chain that ends with the cluster's CA
+ * @param roots      the CAs to trust, which are two during a rotation; empty in a bundle of release 0.5
  * @param databaseCa the PEM certificates that verify PostgreSQL's
  */
-record Bundle(Descriptor descriptor, BrokerProperties configs, CertifiedKey key, Optional<String> databaseCa) {
+record Bundle(Descriptor descriptor, BrokerProperties configs, CertifiedKey key, List<X509Certificate> roots, Optional<String> databaseCa) {
 
     static final String DESCRIPTOR = "bundle.properties";
     static final String DATABASE_CA = "database-ca.pem";
@@ -77,6 +80,7 @@ record Bundle(Descriptor descriptor, BrokerProperties configs, CertifiedKey key,
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             add(zip, CONFIGS, configs.content("cluster"));
             add(zip, KEY, PemFiles.format(key).getBytes(UTF_8));
+            add(zip, SecurityDirectory.ROOTS, PemFiles.format(roots).getBytes(UTF_8));
             if (databaseCa.isPresent()) {
                 add(zip, DATABASE_CA, databaseCa.get().getBytes(UTF_8));
             }
@@ -95,8 +99,9 @@ record Bundle(Descriptor descriptor, BrokerProperties configs, CertifiedKey key,
             Map<String, byte[]> entries = entries(InputFiles.bytes(file));
             Descriptor descriptor = Descriptor.parse(new BrokerProperties(DESCRIPTOR + " in " + file, required(entries, DESCRIPTOR)));
             Optional<String> databaseCa = Optional.ofNullable(entries.get(DATABASE_CA)).map(pem -> new String(pem, UTF_8));
+            byte[] roots = entries.get(SecurityDirectory.ROOTS);
             return new Bundle(descriptor, new BrokerProperties(CONFIGS + " in " + file, required(entries, CONFIGS)),
-                    new Pem(required(entries, KEY)).certifiedKey(null), databaseCa);
+                    new Pem(required(entries, KEY)).certifiedKey(null), roots == null ? List.of() : new Pem(roots).certificates(), databaseCa);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new SetupException(file + " is not a complete bundle (" + e.getMessage() + "). Copy the file that bin/milena cluster wrote again.");
         }

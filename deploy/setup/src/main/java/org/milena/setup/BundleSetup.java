@@ -9,9 +9,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Applies a bundle to a base. An unused base is filled. A base that has had a bundle of the same broker takes only the certificate, and only from a
+ * Applies a bundle to a base. An unused base is filled. A base that has had a bundle of the same broker takes only the certificates, and only from a
  * later bundle, so the operator's edits stay. Every other base is refused. The descriptor is written last, so the next run completes one that was
  * killed.
  */
@@ -57,11 +58,11 @@ final class BundleSetup {
         } else {
             requireUnused();
         }
-        if (serverRunning) {
-            throw new SetupException("Milena is running in " + base + ", and cannot take a new bundle. Stop it first.");
-        }
         requireCurrentCertificate();
         List<String> report = filled ? renew() : fill();
+        if (serverRunning) { // Last, so that no broker is stopped for a bundle that it would refuse.
+            throw new SetupException("Milena is running in " + base + ", and cannot take a new bundle. Stop it first.");
+        }
         changes.put(record, descriptor.text());
         changes.commit();
         return report;
@@ -133,12 +134,18 @@ final class BundleSetup {
     private List<String> renew() throws GeneralSecurityException, IOException {
         X509Certificate current = PemFiles.certificates(security.keystore()).get(0);
         X509Certificate renewed = bundle.key().chain().get(0);
-        boolean sameCa = current.getIssuerX500Principal().equals(renewed.getIssuerX500Principal());
-        if (!sameCa || !Host.namedBy(renewed).containsAll(Host.namedBy(current))) {
+        if (!Authority.isGenerated(current) || !Host.namedBy(renewed).containsAll(Host.namedBy(current))) {
             throw new SetupException(security.keystore() + " has another CA or further host names, which the bundle's certificate would drop. "
                     + "Renew it with bin/milena secure, and start without this bundle.");
         }
-        ServerIdentity identity = ServerIdentity.verify(bundle.key(), List.of(), List.of(descriptor.broker().host()), now);
+        Stream<X509Certificate> ownRoots = security.currentRoots().stream().filter(root -> !Authority.isGenerated(root));
+        ServerIdentity identity = ServerIdentity.verify(bundle.key(), Stream.concat(bundle.roots().stream(), ownRoots).toList(),
+                List.of(descriptor.broker().host()), now);
+        security.putRoots(identity, changes);
+        Path truststore = base.resolve("wildfly/configuration").resolve(WildFlyConfiguration.TRUSTSTORE);
+        if (Files.exists(truststore)) {
+            changes.put(truststore, identity.truststore());
+        }
         changes.put(security.keystore(), PemFiles.format(identity.presented()));
         changes.put(base.resolve("wildfly/configuration").resolve(WildFlyConfiguration.KEYSTORE), identity.keystore());
         return List.of("The broker has the bundle's new certificate, which is valid until " + expiry() + ". Its configs are unchanged.");

@@ -19,7 +19,7 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code bin/milena cluster}: the command line. No option takes a secret, because other users can see the arguments of a process. */
 @Command(name = "milena cluster", usageHelpWidth = 110, synopsisSubcommandLabel = "COMMAND",
-        subcommands = {ClusterCommand.Create.class, ClusterCommand.Add.class, ClusterCommand.Renew.class},
+        subcommands = {ClusterCommand.Create.class, ClusterCommand.Add.class, ClusterCommand.Renew.class, ClusterCommand.RotateCa.class},
         description = "Writes a bundle for each broker of a secured cluster, from which bin/milena start --bundle starts it. Run it on any machine.")
 public final class ClusterCommand {
 
@@ -86,6 +86,18 @@ public final class ClusterCommand {
         }
     }
 
+    @Command(name = "rotate-ca", usageHelpWidth = 110, description = "Writes the bundles for one of the three steps that replace the CA.")
+    static final class RotateCa extends Action {
+
+        @Option(names = "--step", required = true, paramLabel = "STEP", description = "First trust, then issue, and then finish.")
+        ClusterDirectory.RotationStep step;
+
+        @Override
+        ClusterSummary run(ClusterDirectory cluster) throws GeneralSecurityException, IOException {
+            return cluster.rotate(step);
+        }
+    }
+
     private ClusterCommand() {
     }
 
@@ -97,7 +109,7 @@ public final class ClusterCommand {
 
     /** Returns the exit code. */
     static int run(Path installation, String[] arguments, Instant now, PrintWriter out, PrintWriter err) {
-        CommandLine parser = new CommandLine(new ClusterCommand()).setExpandAtFiles(false).setOut(out);
+        CommandLine parser = new CommandLine(new ClusterCommand()).setExpandAtFiles(false).setCaseInsensitiveEnumValuesAllowed(true).setOut(out);
         Action action;
         try {
             CommandLine.ParseResult parsed = parser.parseArgs(arguments);

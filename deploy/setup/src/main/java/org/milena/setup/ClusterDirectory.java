@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +24,27 @@ final class ClusterDirectory {
     private static final String MEMBERS = "cluster.properties";
     private static final String CONFIGS = "milena.properties";
     private static final String LOCK = ".lock";
+    private static final String NEXT_AUTHORITY = "next-ca-key.pem";
+    private static final String ONE_AT_A_TIME = "Give one broker at a time its new bundle, with bin/milena install --bundle FILE. It takes only "
+            + "the certificates from it.";
+
+    /** The steps of replacing the CA, in their order. All brokers take the bundles of one step before the next. */
+    enum RotationStep {
+        /** A second CA is trusted. */
+        TRUST,
+        /** The second CA issues the certificates. */
+        ISSUE,
+        /** The first CA is no longer trusted. */
+        FINISH
+    }
 
     /** What the bundles of a cluster have in common. */
-    private record Shared(Authority authority, SharedConfigs configs, String adminPassword, Optional<String> databaseCa) {
+    private record Shared(Authority authority, List<X509Certificate> roots, SharedConfigs configs, String adminPassword,
+                          Optional<String> databaseCa) {
+
+        Shared with(Authority issuer, List<X509Certificate> trusted) {
+            return new Shared(issuer, trusted, configs, adminPassword, databaseCa);
+        }
     }
 
     private final Path path;
@@ -48,7 +67,9 @@ final class ClusterDirectory {
         }
         String databasePassword = RandomText.password();
         Optional<String> sql = own.hasLogin() ? Optional.empty() : Optional.of(database.sql(databasePassword));
-        Shared shared = new Shared(Authority.generate(now), own.completed(database, databasePassword, brokers.size()), RandomText.password(),
+        Authority authority = Authority.generate(now);
+        Shared shared = new Shared(authority, authority.root().chain(), own.completed(database, databasePassword, brokers.size()),
+                RandomText.password(),
                 databaseCa.isPresent() ? Optional.of(PemFiles.format(PemFiles.certificates(databaseCa.get()))) : Optional.empty());
         changes.put(path.resolve(LOCK), "");
         changes.put(path.resolve(SecurityDirectory.AUTHORITY), PemFiles.format(shared.authority().root()));
@@ -121,9 +142,68 @@ final class ClusterDirectory {
             ClusterMembers members = readMembers();
             Instant expiry = putBundles(members, members.brokers(), readShared());
             changes.commit();
-            notes.add("Stop one broker at a time for its new bundle, and wait until it is ready again. It takes only the certificate from it.");
+            notes.add(ONE_AT_A_TIME);
             return new ClusterSummary(path, members.brokers(), expiry, Optional.empty(), notes);
         }
+    }
+
+    /** The trusted CAs show the last step, and are written last. So repeating a step completes a killed run. */
+    ClusterSummary rotate(RotationStep step) throws GeneralSecurityException, IOException {
+        try (FileChannel lock = lock()) {
+            ClusterMembers members = readMembers();
+            Shared before = readShared();
+            Optional<Authority> next = readAuthority(NEXT_AUTHORITY).filter(found -> !found.certificate().equals(before.authority().certificate()));
+            Shared after = switch (step) {
+                case TRUST -> trust(before, next);
+                case ISSUE -> issue(before, next);
+                case FINISH -> finish(before, next);
+            };
+            Instant expiry = putBundles(members, members.brokers(), after);
+            changes.putPublic(path.resolve(SecurityDirectory.ROOTS), PemFiles.format(after.roots()));
+            changes.commit();
+            if (step != RotationStep.TRUST) {
+                Files.deleteIfExists(path.resolve(NEXT_AUTHORITY));
+            }
+            return new ClusterSummary(path, members.brokers(), expiry, Optional.empty(), notes);
+        }
+    }
+
+    private Shared trust(Shared before, Optional<Authority> pending) throws GeneralSecurityException, IOException {
+        if (pending.isEmpty() && before.roots().size() > 1) {
+            throw new SetupException("The previous rotation is not complete. Run its step finish first.");
+        }
+        Authority next = pending.isPresent() ? pending.get() : Authority.generate(now);
+        changes.put(path.resolve(NEXT_AUTHORITY), PemFiles.format(next.root()));
+        notes.add(ONE_AT_A_TIME + " Give all clients the new " + SecurityDirectory.ROOTS + ", which has both CAs. Then run the step issue.");
+        return before.with(before.authority(), List.of(before.authority().certificate(), next.certificate()));
+    }
+
+    private Shared issue(Shared before, Optional<Authority> pending) throws GeneralSecurityException, IOException {
+        requireRotation(before);
+        Authority issuer = pending.orElse(before.authority());
+        changes.put(path.resolve(SecurityDirectory.AUTHORITY), PemFiles.format(issuer.root()));
+        notes.add(ONE_AT_A_TIME + " Then run the step finish.");
+        return before.with(issuer, before.roots());
+    }
+
+    private static void requireRotation(Shared shared) {
+        if (shared.roots().size() == 1) {
+            throw new SetupException("No rotation is under way. Run the step trust first.");
+        }
+    }
+
+    private Shared finish(Shared before, Optional<Authority> pending) {
+        requireRotation(before);
+        if (pending.isPresent()) {
+            throw new SetupException("The brokers' certificates are still those of the old CA. Run the step issue first.");
+        }
+        notes.add(ONE_AT_A_TIME + " Then give all clients the new " + SecurityDirectory.ROOTS + ", which lacks the old CA.");
+        return before.with(before.authority(), List.of(before.authority().certificate()));
+    }
+
+    private Optional<Authority> readAuthority(String name) {
+        Path file = path.resolve(name);
+        return Files.exists(file) ? Optional.of(new Authority(PemFiles.certifiedKey(file, file, null))) : Optional.empty();
     }
 
     /** Closing the channel releases the lock. */
@@ -146,12 +226,15 @@ final class ClusterDirectory {
     }
 
     private Shared readShared() {
-        Path authority = path.resolve(SecurityDirectory.AUTHORITY);
+        Path file = path.resolve(SecurityDirectory.AUTHORITY);
+        Authority authority = new Authority(PemFiles.certifiedKey(file, file, null));
+        List<X509Certificate> roots = Stream.concat(new SecurityDirectory(path).currentRoots().stream().filter(Authority::isGenerated),
+                Stream.of(authority.certificate())).distinct().toList();
         String adminPassword = InputFiles.password(path.resolve(SecurityDirectory.PASSWORD));
         SecureSetup.requireValidPassword(adminPassword);
         SharedConfigs configs = SharedConfigs.read(path.resolve(CONFIGS));
         Optional<String> databaseCa = configs.needsDatabaseCa() ? Optional.of(InputFiles.text(path.resolve(Bundle.DATABASE_CA))) : Optional.empty();
-        return new Shared(new Authority(PemFiles.certifiedKey(authority, authority, null)), configs, adminPassword, databaseCa);
+        return new Shared(authority, roots, configs, adminPassword, databaseCa);
     }
 
     /** Adds the bundles of some brokers and the client configs for all. Returns when the new certificates expire. */
@@ -161,7 +244,8 @@ final class ClusterDirectory {
         for (ClusterBroker broker : brokers) {
             Bundle bundle = new Bundle(new Bundle.Descriptor(members.cluster(), broker, members.cluster() + "-" + broker.id(), ipv6, now),
                     shared.configs().forBroker(broker, shared.adminPassword()),
-                    shared.authority().issue(List.of(broker.host()), now, Duration.ofDays(SecurityDirectory.DEFAULT_DAYS)), shared.databaseCa());
+                    shared.authority().issue(List.of(broker.host()), now, Duration.ofDays(SecurityDirectory.DEFAULT_DAYS)), shared.roots(),
+                    shared.databaseCa());
             changes.put(path.resolve(broker.bundleName()), bundle.zip());
             expiry = bundle.key().chain().get(0).getNotAfter().toInstant();
         }

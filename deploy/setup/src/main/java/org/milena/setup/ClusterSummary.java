@@ -18,7 +18,7 @@ record ClusterSummary(Path directory, List<ClusterBroker> brokers, Instant expir
         }
         sql.ifPresent(text -> out.printf("%nRun this SQL as PostgreSQL's administrator. It is also in %s:%n%n%s", file(ClusterDirectory.SQL), text));
         out.println();
-        out.println("Copy each bundle to its host, and run there: bin/milena start --bundle FILE");
+        out.println("Copy each bundle to its host, and run there as root: bin/milena install --bundle FILE");
         out.println("Then connect as admin, whose password is in " + file(SecurityDirectory.PASSWORD) + ":");
         out.println();
         out.println("  kcat -L -F " + file(ClientConfigs.KCAT));

@@ -1,6 +1,7 @@
 package org.milena.setup;
 
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import org.milena.protocol.tls.CertifiedKey;
@@ -55,6 +56,7 @@ final class Options {
 
     /** The key of a bundle, which takes the place of {@link #certificate}. Null on the command line. */
     CertifiedKey bundledKey;
+    List<X509Certificate> bundledRoots = List.of();
 
     /** The options that secure an unused base as the broker of a bundle. */
     static Options of(Bundle bundle) {
@@ -63,6 +65,7 @@ final class Options {
         options.hosts.add(broker.host().name());
         options.port = broker.port();
         options.bundledKey = bundle.key();
+        options.bundledRoots = bundle.roots();
         if (bundle.descriptor().ipv6()) {
             options.bind = broker.host().isLoopback() ? broker.host().name() : "::";
         }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.milena.protocol.tls.CertifiedKey;
 
 /** The directory {@code security} of an installation. It decides which certificate the broker uses: a given one, the current one or a new one. */
@@ -41,17 +42,21 @@ record SecurityDirectory(Path path) {
         List<X509Certificate> trusted = options.join == null ? currentRoots() : PemFiles.certificates(options.join.resolve(ROOTS));
         CertifiedKey key = options.bundledKey == null && options.certificate == null ? currentOrIssued(options, hosts, trusted, now, changes)
                 : givenKey(options);
-        ServerIdentity identity = ServerIdentity.verify(key, options.authorities == null ? trusted : PemFiles.certificates(options.authorities),
-                hosts, now);
+        List<X509Certificate> authorities = options.authorities == null ? trusted : PemFiles.certificates(options.authorities);
+        ServerIdentity identity = ServerIdentity.verify(key, Stream.concat(authorities.stream(), options.bundledRoots.stream()).toList(), hosts, now);
         X509Certificate root = identity.roots().get(0);
         if (!trusted.isEmpty() && !trusted.contains(root) && (options.authorities == null || options.join != null)) {
             throw new SetupException("The certificate's CA is " + root.getSubjectX500Principal().getName() + ", which the cluster's clients and "
                     + "brokers do not trust. To change the CA, run this command on the first broker with all CAs to trust in --ca.");
         }
-        changes.putPublic(roots(), PemFiles.format(identity.roots()));
-        changes.putPublic(cluster().resolve(ROOTS), PemFiles.format(identity.roots()));
+        putRoots(identity, changes);
         changes.put(keystore(), PemFiles.format(identity.presented()));
         return identity;
+    }
+
+    void putRoots(ServerIdentity identity, FileChanges changes) throws GeneralSecurityException, IOException {
+        changes.putPublic(roots(), PemFiles.format(identity.roots()));
+        changes.putPublic(cluster().resolve(ROOTS), PemFiles.format(identity.roots()));
     }
 
     private static CertifiedKey givenKey(Options options) {

@@ -44,7 +44,7 @@ class ClusterCommandTest {
         assertThat(TestBase.files(cluster.path)).allSatisfy((file, content) -> assertThat(content)
                 .startsWith(file.endsWith("ca.pem") ? "rw-r--r--" : Files.isDirectory(file) ? "rwx------" : "rw-------"));
         try (ZipFile zip = new ZipFile(cluster.file("two.test").toFile())) {
-            assertThat(zip.stream().map(ZipEntry::getName)).containsExactly("milena.properties", "broker.pem", "bundle.properties");
+            assertThat(zip.stream().map(ZipEntry::getName)).containsExactly("milena.properties", "broker.pem", "ca.pem", "bundle.properties");
         }
         Path authority = cluster.path.resolve("ca-key.pem");
         assertThat(bundle.key().key()).isNotEqualTo(PemFiles.certifiedKey(authority, authority, null).key());

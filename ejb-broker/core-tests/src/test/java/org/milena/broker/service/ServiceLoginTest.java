@@ -77,6 +77,28 @@ class ServiceLoginTest {
     }
 
     @Test
+    void duringARotationBothKeysAreAcceptedAndTheFirstIssues() throws Exception {
+        FaultyAccessStore users = FaultyAccessStore.withAdministrator("anna");
+        Map<String, String> logins = new HashMap<>();
+        for (String keys : List.of("old", "old,new", "new,old", "new")) {
+            users.updateSecret("service-login-key", stored -> keys);
+            Path data = dir.resolve(keys.replace(',', '-'));
+            try (EmbeddedBroker broker = EmbeddedBroker.startWithUsers(data, new InMemoryMetadataStore(), Map.of(), users)) {
+                Properties own = new ServiceFixture(broker).client("connect");
+                String issued = own.getProperty("sasl.jaas.config");
+                assertThat(logins.computeIfAbsent(keys.split(",")[0], key -> issued)).isEqualTo(issued);
+                Properties old = with(own, "sasl.jaas.config", logins.get("old"));
+                createTopic(own, CONFIGS);
+                if (keys.contains("old")) {
+                    produce(old, CONFIGS, "config");
+                } else {
+                    assertThatThrownBy(() -> produce(old, CONFIGS, "config")).hasStackTraceContaining("Invalid username or password");
+                }
+            }
+        }
+    }
+
+    @Test
     void aListenerWithoutSaslAcceptsNoOtherLogin() throws Exception {
         try (EmbeddedBroker broker = start(Map.of())) {
             String password = broker.broker().access().users().createApplicationUser(ANNA, "shop", null);

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ public final class ServiceLogins {
 
     private final Accounts accounts;
     private final CatchUp catchUp;
-    private final Map<String, ScramKeys> keys = new ConcurrentHashMap<>();
+    private final Map<String, List<ScramKeys>> keys = new ConcurrentHashMap<>();
 
     ServiceLogins(Accounts accounts, CatchUp catchUp) {
         this.accounts = accounts;
@@ -116,12 +117,12 @@ public final class ServiceLogins {
 
     /** May block briefly. */
     public boolean isSigned(String text, String signature) {
-        return areInUse().toCompletableFuture().join() && areEqual(encode(derive("signature", text)), signature);
+        return areInUse().toCompletableFuture().join() && isDerived("signature", text, signature);
     }
 
     /** Verifies credentials that were sent by HTTP. May block briefly. */
     public Optional<Login> verify(String name, String password) {
-        return areInUse().toCompletableFuture().join() && areEqual(password(name), password) ? find(name).toCompletableFuture().join()
+        return areInUse().toCompletableFuture().join() && isDerived("password", name, password) ? find(name).toCompletableFuture().join()
                 : Optional.empty();
     }
 
@@ -159,18 +160,22 @@ public final class ServiceLogins {
         }
     }
 
-    /** The SCRAM keys of a login that {@link #find} has found. Hashing takes milliseconds, so it is queued, and the result is cached. */
-    CompletionStage<Step> withKeys(String name, String address, HashingQueue queue, Function<ScramKeys, Step> then) {
-        ScramKeys cached = keys.get(name);
+    /**
+     * The SCRAM keys of a login that {@link #find} has found: one for each secret, all with the same salt. Hashing takes milliseconds, so it is
+     * queued, and the result is cached.
+     */
+    CompletionStage<Step> withKeys(String name, String address, HashingQueue queue, Function<List<ScramKeys>, Step> then) {
+        List<ScramKeys> cached = keys.get(name);
         return cached != null ? CompletableFuture.completedFuture(then.apply(cached)) : queue.submit(address, () -> then.apply(hash(name)));
     }
 
-    private ScramKeys hash(String name) {
-        ScramKeys computed = keys.get(name);
+    private List<ScramKeys> hash(String name) {
+        List<ScramKeys> computed = keys.get(name);
         if (computed == null) {
             byte[] salt = salt(name);
-            computed = ScramKeys.of(SCRAM, Passwords.GENERATED_ITERATIONS, salt,
-                    ScramKeys.saltedPassword(SCRAM, Passwords.GENERATED_ITERATIONS, salt, password(name)));
+            computed = secrets().stream().map(secret -> encode(derive(secret, "password", name)))
+                    .map(password -> ScramKeys.saltedPassword(SCRAM, Passwords.GENERATED_ITERATIONS, salt, password))
+                    .map(salted -> ScramKeys.of(SCRAM, Passwords.GENERATED_ITERATIONS, salt, salted)).toList();
             if (keys.size() >= MOST_CACHED_KEYS) {
                 keys.clear();
             }
@@ -187,8 +192,21 @@ public final class ServiceLogins {
         return encode(derive("password", name));
     }
 
+    /** There are two while an operator rotates them. The first one issues, and all are accepted. */
+    private List<String> secrets() {
+        return List.of(accounts.serviceSecret().split(","));
+    }
+
+    private boolean isDerived(String purpose, String text, String given) {
+        return secrets().stream().anyMatch(secret -> areEqual(encode(derive(secret, purpose, text)), given));
+    }
+
     private byte[] derive(String purpose, String text) {
-        return Arrays.copyOf(ScramKeys.hmac(SCRAM, accounts.serviceSecret().getBytes(StandardCharsets.UTF_8), purpose + ":" + text), KEY_BYTES);
+        return derive(secrets().get(0), purpose, text);
+    }
+
+    private static byte[] derive(String secret, String purpose, String text) {
+        return Arrays.copyOf(ScramKeys.hmac(SCRAM, secret.getBytes(StandardCharsets.UTF_8), purpose + ":" + text), KEY_BYTES);
     }
 
     private static KafkaPrincipal principal(String name) {

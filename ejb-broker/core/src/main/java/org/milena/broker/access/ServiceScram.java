@@ -2,6 +2,7 @@ package org.milena.broker.access;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.milena.broker.authentication.Login;
@@ -71,9 +72,9 @@ final class ServiceScram implements Mechanism {
             return next.evaluate(token);
         }
 
-        private Step challenge(ScramMessages.First first, Login login, ScramKeys keys) {
+        private Step challenge(ScramMessages.First first, Login login, List<ScramKeys> keys) {
             String nonce = first.nonce() + Base64.getUrlEncoder().encodeToString(Secrets.randomBytes(NONCE_BYTES));
-            String serverFirst = "r=" + nonce + ",s=" + ScramKeys.base64(keys.salt()) + ",i=" + keys.iterations();
+            String serverFirst = "r=" + nonce + ",s=" + ScramKeys.base64(keys.get(0).salt()) + ",i=" + keys.get(0).iterations();
             next = token -> {
                 try {
                     ScramMessages.Final last = ScramMessages.last(token, first, nonce);
@@ -86,8 +87,9 @@ final class ServiceScram implements Mechanism {
         }
     }
 
-    private static CompletionStage<Step> verify(Login login, ScramKeys keys, String authMessage, byte[] proof) {
-        if (!keys.isProvedBy(proof, authMessage) || login.revoked().getAsBoolean()) {
+    private static CompletionStage<Step> verify(Login login, List<ScramKeys> accepted, String authMessage, byte[] proof) {
+        ScramKeys keys = accepted.stream().filter(each -> each.isProvedBy(proof, authMessage)).findFirst().orElse(null);
+        if (keys == null || login.revoked().getAsBoolean()) {
             return refusal(INVALID, "wrong password for a login of milena-" + login.service().service().key());
         }
         byte[] serverFinal = ("v=" + ScramKeys.base64(keys.serverSignature(authMessage))).getBytes(StandardCharsets.UTF_8);

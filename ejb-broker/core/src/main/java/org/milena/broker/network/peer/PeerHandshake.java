@@ -94,7 +94,7 @@ record PeerHandshake(int remoteBroker, int self, String clusterId, List<byte[]> 
         byte[] secret = secrets.stream()
                 .filter(each -> response.proof() != null && handshake.verify(Side.CALLED, each, response.proof())).findAny()
                 .orElseThrow(() -> new ClusterAuthorizationException("the process at its address failed to authenticate as that broker. "
-                        + "Both brokers must use the same metadata database"));
+                        + "Both brokers must use the same metadata database. Restart one that has missed a rotation of the secret"));
         return handshake.proof(side, secret);
     }
 }

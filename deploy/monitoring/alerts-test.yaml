@@ -2,6 +2,21 @@
 rule_files:
   - alerts.yaml
 tests:
+  - name: an expired certificate is reported although it makes the scrapes fail
+    interval: 1m
+    input_series:
+      - series: milena_tls_certificate_expiry_timestamp_seconds{job="milena", instance="b1", listener="SSL"}
+        values: 600x10 stale
+    alert_rule_test:
+      - {alertname: MilenaCertificateExpired, eval_time: 9m, exp_alerts: []}
+      - alertname: MilenaCertificateExpired
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: milena, instance: b1, listener: SSL}
+            exp_annotations:
+              summary: The certificate of listener SSL on b1 has expired. Clients cannot connect.
+              runbook: docs/operate/troubleshooting.md#tls-or-login-fails
+
   - name: displaced records raise one alert for their topic, until they are discarded
     interval: 1m
     input_series:

@@ -34,6 +34,14 @@ groups:
         annotations:
           summary: "The heartbeats of {{ $labels.instance }} do not reach the metadata database. Leaders cannot fail over."
           runbook: docs/operate/troubleshooting.md#the-metadata-database-is-unavailable
+      - alert: MilenaMetadataDatabaseWithoutStandby
+        expr: max by (job) (milena_metadata_synchronous_standby{job=~"milena.*"}) == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The metadata database of {{ $labels.job }} has no synchronous standby. The failure of its server can lose changes."
+          runbook: docs/operate/troubleshooting.md#the-metadata-database-has-no-synchronous-standby
       # If a broker reaches the database and reports nothing, the partitions are repaired, and the others' reports are outdated.
       - alert: MilenaPartitionsUnwritable
         expr: >-
@@ -450,6 +458,14 @@ groups:
           severity: warning
         annotations:
           summary: "The certificate of listener {{ $labels.listener }} on {{ $labels.instance }} expires within 14 days, or has expired."
+          runbook: docs/operate/troubleshooting.md#tls-or-login-fails
+      # Prometheus can no longer scrape a broker whose certificate has expired, so this uses the last sample.
+      - alert: MilenaCertificateExpired
+        expr: last_over_time(milena_tls_certificate_expiry_timestamp_seconds{job=~"milena.*"}[1d]) < time()
+        labels:
+          severity: critical
+        annotations:
+          summary: "The certificate of listener {{ $labels.listener }} on {{ $labels.instance }} has expired. Clients cannot connect."
           runbook: docs/operate/troubleshooting.md#tls-or-login-fails
 
   - name: milena-resources

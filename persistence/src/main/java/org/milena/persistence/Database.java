@@ -243,6 +243,28 @@ public final class Database implements AutoCloseable {
         execute(probes, "SELECT 1");
     }
 
+    /**
+     * Commits a write that changes nothing; only where the database {@linkplain #isShared() is shared}.
+     *
+     * @throws DatabaseException the database or its synchronous standby does not respond within seconds
+     */
+    public void confirmCommit() {
+        try (Connection connection = probes.getConnection()) {
+            Standbys.confirmCommit(connection);
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Empty if that cannot be told; only where the database {@linkplain #isShared() is shared}. */
+    public Optional<Boolean> hasSynchronousStandby() {
+        try (Connection connection = probes.getConnection()) {
+            return Standbys.hasSynchronous(connection);
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
     @Override
     public void close() {
         try {

@@ -35,8 +35,12 @@ import org.milena.broker.handler.transaction.RemoteNameLookup;
 import org.milena.broker.handler.transaction.ResourceManagerNames;
 import org.milena.broker.handler.transaction.ServerNameCheck;
 import org.milena.broker.health.ClusterHealth;
+import org.milena.broker.health.ClusterProbe;
 import org.milena.broker.health.HeartbeatStatus;
 import org.milena.broker.health.MemberHealth;
+import org.milena.broker.health.MemberStopCheck;
+import org.milena.broker.health.OutOfService;
+import org.milena.broker.health.StandbyWatch;
 import org.milena.broker.health.UnwritablePartitions;
 import org.milena.broker.housekeeping.Housekeeping;
 import org.milena.broker.metadata.BrokerSecurity;
@@ -91,6 +95,7 @@ final class Clustered implements Topology {
     private final ReplicaManager replicas;
     private final TopicAdministration topics;
     private final UnwritablePartitions unwritable;
+    private final StandbyWatch standby;
     private final MemberHealth health;
     private final Controllership controllership;
     private final Membership membership;
@@ -128,7 +133,9 @@ final class Clustered implements Topology {
         followerQuota = ReplicationQuota.ofFollowers(context.config(), image, context.clock());
         replicas = newReplicaManager(logs, lease, timer);
         unwritable = new UnwritablePartitions(replicas, status, this::lastSeenMembers, context.config(), this::ping);
-        health = new MemberHealth(replicas, status, unwritable);
+        Executor probes = context.pool("database-probe", 1);
+        standby = new StandbyWatch(store, probes, () -> lastSeenMembers().size() > 1);
+        health = new MemberHealth(replicas, status, unwritable, newStopCheck(status, probes, timer), standby);
         topics = administration.apply(replicas);
         cacheReplication = logs.caching().replicate(cacheLink, image, logs.manager());
 
@@ -152,6 +159,14 @@ final class Clustered implements Topology {
         ReplicaFetchers fetchers = new ReplicaFetchers(() -> new Follower(nodeId, topics.incarnation()),
                 ReplicaFetchers.Limits.of(config, followerQuota), peers, timer, context.clock());
         return new ReplicaManager(logs.manager(), logs.diskSpace(), context.metadata()::newest, leader, fetchers);
+    }
+
+    private MemberStopCheck newStopCheck(HeartbeatStatus status, Executor blocking, Timer timer) {
+        ClusterProbe probe = new ClusterProbe(() -> CompletableFuture.runAsync(store::confirmWritable, blocking).thenCompose(written -> catchUp()),
+                this::ping, timer, context.clock());
+        ClusterProbe outOfService = new ClusterProbe(() -> CompletableFuture.completedFuture(null), new OutOfService(nodeId, peers)::confirmWith,
+                timer, context.clock());
+        return new MemberStopCheck(replicas, status, this::members, context.config(), probe, outOfService);
     }
 
     private void register(Member.State state, List<Address> addresses) {
@@ -261,6 +276,7 @@ final class Clustered implements Topology {
         housekeeping.everySecondInEachDirectory((directory, thread) -> new TailComparison(replicas, repairs.peers(), directory, thread)::step);
         housekeeping.everySecond(health::catchingUp);
         housekeeping.everySecond(unwritable::review);
+        housekeeping.everySecond(standby::review);
     }
 
     @Override

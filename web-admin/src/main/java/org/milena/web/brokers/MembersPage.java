@@ -49,6 +49,10 @@ public class MembersPage {
                 && (broker.state() == MemberState.STOPPED || broker.state() == MemberState.AWAY)).toList();
     }
 
+    public List<Integer> runningIds() {
+        return getMembers().stream().filter(broker -> broker.state() == MemberState.UP).map(Member::id).toList();
+    }
+
     /** Returns the broker's state as display text in the user's language. */
     public String state(Member broker) {
         return Texts.of("Brokers", "state." + broker.state().name());

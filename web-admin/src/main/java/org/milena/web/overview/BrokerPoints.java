@@ -31,7 +31,7 @@ record BrokerPoints(int localBroker) {
         /** Reports with the same key are one entry. */
         List<?> key() {
             return switch (problem.kind()) {
-                case METADATA_DATABASE_UNAVAILABLE -> List.of();
+                case METADATA_DATABASE_UNAVAILABLE, NO_SYNCHRONOUS_STANDBY -> List.of();
                 case UNKNOWN_TOPIC_CONFIGS, REMOTE_RECORDS_MISSING, INTERNAL_SINGLE_REPLICA, UPLOADS_STALLED, REQUESTS_FAILING ->
                         List.of(problem.topic());
                 case PARTITIONS_UNWRITABLE -> List.of(problem.topic(), problem.subject(), problem.detail());
@@ -71,6 +71,7 @@ record BrokerPoints(int localBroker) {
         return switch (kind) {
             case CHECK_FAILED -> new Point(text(kind, brokers, subjects, first.detail()).strip(), health, true);
             case METADATA_DATABASE_UNAVAILABLE -> new Point(text(kind, brokers, first.detail()), health, true);
+            case NO_SYNCHRONOUS_STANDBY -> new Point(text(kind), health, false);
             case PARTITIONS_UNWRITABLE -> new Point(text(kind, subjects, first.detail()), topic, true);
             case UNCLEAN_ELECTIONS -> new Point(text(kind, brokers, amount), Pages.brokers(), false);
             case LOG_DIRECTORY_OFFLINE -> new Point(text(kind, brokers, subjects, first.detail()), Pages.brokers(), true);

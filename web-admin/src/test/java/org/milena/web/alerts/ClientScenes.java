@@ -2,6 +2,8 @@ package org.milena.web.alerts;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ final class ClientScenes {
 
     static List<AlertScene<Standalone>> all() {
         return List.of(new AlertScene<>("certificates, transactions and requests", Duration.ofMinutes(11), OVER_A_DAY, transactions()),
+                new AlertScene<>("an expired certificate", Duration.ZERO, Duration.ZERO, List.of(expiredCertificate())),
                 new AlertScene<>("consumer groups", Duration.ofMinutes(8), OVER_A_DAY, consumerGroups()),
                 new AlertScene<>("share groups", Duration.ofMinutes(3), OVER_A_DAY, shareGroups()));
     }
@@ -170,6 +173,17 @@ final class ClientScenes {
                         .leave(stage -> writeCertificate(stage.directory(), Instant.now().plus(Duration.ofDays(365)))));
     }
 
+    /** The listener would refuse an expired certificate of its own, so it is the issuer's that has expired. */
+    private static State<Standalone> expiredCertificate() {
+        return state("MilenaCertificateExpired", "listener=\"SSL\"", "CN=issuer .*expired").enter(stage -> {
+            Instant longAgo = Instant.now().minus(Duration.ofDays(300));
+            X509Bundle issuer = new CertificateAuthority().issue("CN=issuer",
+                    builder -> builder.setIsCertificateAuthority(true).notBefore(longAgo).notAfter(longAgo.plus(Duration.ofDays(200))));
+            install(stage.directory(), new CertificateBuilder().subject("CN=broker").addSanDnsName("localhost").notBefore(longAgo)
+                    .notAfter(Instant.now().plus(Duration.ofDays(365))).buildIssuedBy(issuer));
+        }).leave(stage -> writeCertificate(stage.directory(), Instant.now().plus(Duration.ofDays(365))));
+    }
+
     private static void sendFromTheFuture(Standalone stage) {
         long timestamp = Instant.now().plus(Duration.ofDays(365)).toEpochMilli();
         assertThatThrownBy(stage.clients.producer.send(new ProducerRecord<>("strict", 0, timestamp, null, new byte[1]))::get)
@@ -177,9 +191,12 @@ final class ClientScenes {
     }
 
     private static void writeCertificate(Path directory, Instant notAfter) throws Exception {
-        Path next = CertificateAuthority.writePemKeystore(new CertificateAuthority().issue("CN=broker",
-                builder -> builder.addSanDnsName("localhost").notBefore(Instant.now().minus(Duration.ofDays(300))).notAfter(notAfter)),
-                directory.resolve("next.pem"));
+        install(directory, new CertificateAuthority().issue("CN=broker",
+                builder -> builder.addSanDnsName("localhost").notBefore(Instant.now().minus(Duration.ofDays(300))).notAfter(notAfter)));
+    }
+
+    private static void install(Path directory, X509Bundle certificate) throws Exception {
+        Path next = CertificateAuthority.writePemKeystore(certificate, directory.resolve("next.pem"));
         Files.move(next, directory.resolve("broker.pem"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.config.ConfigResource.Type;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.testing.Tiering;
 
 /** The states of brokers, replicas, log directories and the metadata database in a cluster. */
@@ -21,6 +22,7 @@ final class ClusterScenes {
     /** These restart several brokers, or wait for ten seconds. */
     static List<AlertScene<Cluster>> slow() {
         return List.of(new AlertScene<>("a failed disk", Duration.ZERO, Duration.ZERO, List.of(failedDisk())),
+                new AlertScene<>("no standby", Duration.ZERO, Duration.ZERO, List.of(noStandby())),
                 new AlertScene<>("a throttled follower", Duration.ZERO, Duration.ZERO, List.of(stalledFollower())),
                 new AlertScene<>("an unclean election", Duration.ZERO, Duration.ofHours(25), List.of(uncleanElection())));
     }
@@ -59,6 +61,12 @@ final class ClusterScenes {
                 }).leave(cluster -> cluster.brokers.start(controller.get())),
                 state("MilenaPartitionsUnwritable", "", "^wide-0 cannot take writes with acks=all .* broker \\d,? does not respond")
                         .prepare(cluster -> cluster.create("wide", List.of(1, 2, 3))));
+    }
+
+    private static State<Cluster> noStandby() {
+        return state("MilenaMetadataDatabaseWithoutStandby", "", "has no synchronous standby")
+                .enter(cluster -> List.of(1, 2, 3).forEach(id -> cluster.brokers.storeOf(id).setStandby(SynchronousStandby.MISSING)))
+                .leave(cluster -> List.of(1, 2, 3).forEach(id -> cluster.brokers.storeOf(id).setStandby(SynchronousStandby.PRESENT)));
     }
 
     private static State<Cluster> failedDisk() {

@@ -38,6 +38,8 @@ class HealthIT {
             assertThat(alive.body()).contains("\"status\":\"UP\"");
         }
         assertThat(server.get(own + "/health/live").body()).as("ours is among the server's").contains("threads");
+        assertThat(server.get("/milena/health/stoppable").body()).contains("DOWN", "This is the only broker");
+        assertThat(server.get("/milena/health/stoppable?accept=*").statusCode()).isEqualTo(200);
         assertThat(server.get("/milena/metrics").body()).containsPattern("(?m)^milena_log_directory_writable\\{.*} 0");
     }
 }

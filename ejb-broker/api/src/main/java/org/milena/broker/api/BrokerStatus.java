@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +57,7 @@ public final class BrokerStatus {
     private final Map<String, Supplier<Check>> liveness = new LinkedHashMap<>();
     private final List<Phase> phases = new ArrayList<>();
     private volatile boolean started;
+    private volatile StopCheck stopCheck;
 
     public static BrokerStatus current() {
         return CURRENT;
@@ -92,6 +94,15 @@ public final class BrokerStatus {
     /** A condition that only a restart mends. */
     public synchronized void addLiveness(String name, Supplier<Check> check) {
         liveness.put(name, check);
+    }
+
+    public void setStopCheck(StopCheck check) {
+        stopCheck = check;
+    }
+
+    /** Empty unless the broker {@linkplain #isStarted serves clients}. */
+    public Optional<StopCheck> stopCheck() {
+        return started ? Optional.ofNullable(stopCheck) : Optional.empty();
     }
 
     public synchronized void removeChecks(String name) {

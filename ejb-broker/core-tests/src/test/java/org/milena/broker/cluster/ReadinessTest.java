@@ -205,7 +205,8 @@ class ReadinessTest {
     }
 
     private MemberHealth health(int broker) {
-        return new MemberHealth(cluster.node(broker).replicas, new HeartbeatStatus(cluster.world, Membership.MIN_SESSION_TIMEOUT_MS), null);
+        HeartbeatStatus heartbeats = new HeartbeatStatus(cluster.world, Membership.MIN_SESSION_TIMEOUT_MS);
+        return new MemberHealth(cluster.node(broker).replicas, heartbeats, null, null, null);
     }
 
     @Test

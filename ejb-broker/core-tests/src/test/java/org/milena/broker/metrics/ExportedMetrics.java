@@ -40,6 +40,7 @@ import org.milena.broker.api.BackupReport;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.security.QuotaOperations.Entity;
 import org.milena.broker.api.security.QuotaType;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.config.RetentionKeys;
 import org.milena.broker.handler.group.ListenerReports;
 import org.milena.broker.handler.transaction.PendingCommitRequests;
@@ -103,6 +104,7 @@ final class ExportedMetrics {
         Map<String, String> tiered = Tiering.brokerConfigs(dir.resolve("bucket"));
         tiered.putAll(config);
         InMemoryMetadataStore firstStore = store.forAnother();
+        firstStore.setStandby(SynchronousStandby.PRESENT);
         try (EmbeddedBroker first = EmbeddedBroker.startMember(dir.resolve("1"), firstStore, tiered);
              var withoutCommit = new KafkaConsumer<>(first.properties("group.id", "readers", "group.protocol", "consumer",
                      "enable.auto.commit", "false"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {

@@ -80,7 +80,7 @@ final class PointRound {
                 .thenCompose(prepared -> hold(holdLimitMs));
     }
 
-    private CompletableFuture<Boolean> prepare(int broker, List<PartitionId> partitions, List<ChainWriter> chains, List<ChainId> continued) {
+    private CompletableFuture<Void> prepare(int broker, List<PartitionId> partitions, List<ChainWriter> chains, List<ChainId> continued) {
         Encoder plans = new Encoder();
         plans.list(chains, chain -> chain.plan(partitions).write(plans)).list(continued, chain -> plans.text(chain.toString()));
         return send(broker, Step.PREPARE, plans).handle((response, error) -> {

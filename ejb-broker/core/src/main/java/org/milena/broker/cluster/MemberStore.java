@@ -68,6 +68,19 @@ public interface MemberStore {
     /** Gives up the controller role if this incarnation has it, so that the other brokers need not wait for its session to time out. */
     void resign(int broker, long incarnation);
 
+    /**
+     * Shows that a change could be committed now, and changes nothing. A heartbeat does not show that, because it waits for no standby.
+     *
+     * @throws RuntimeException with the cause, within seconds
+     */
+    default void confirmWritable() {
+        view();
+    }
+
+    default SynchronousStandby standby() {
+        return SynchronousStandby.UNKNOWN;
+    }
+
     /** The secret with which brokers authenticate each other as members of this cluster. The first call creates and stores it. */
     byte[] secret();
 

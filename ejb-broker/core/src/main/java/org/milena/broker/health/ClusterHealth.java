@@ -1,10 +1,18 @@
 package org.milena.broker.health;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.BrokerStatus;
+import org.milena.broker.api.BrokerStatus.Check;
 import org.milena.broker.api.CheckNames;
+import org.milena.broker.api.StopCheck;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 
 /** The part of a broker's health that differs between a standalone broker and a member of a cluster. Thread-safe; no method blocks. */
@@ -17,7 +25,7 @@ public interface ClusterHealth {
     ClusterHealth STANDALONE = new ClusterHealth() {
         @Override
         public void register(BrokerStatus status) {
-            // it has no cluster to check
+            status.setStopCheck(ClusterHealth::checkStandaloneStop);
         }
 
         @Override
@@ -31,6 +39,11 @@ public interface ClusterHealth {
         }
 
         @Override
+        public SynchronousStandby standby() {
+            return SynchronousStandby.UNKNOWN;
+        }
+
+        @Override
         public List<UnwritablePartition> unwritable() {
             return List.of();
         }
@@ -41,7 +54,13 @@ public interface ClusterHealth {
         }
     };
 
-    /** Adds the check {@value #CHECK}, if there is a cluster. */
+    private static CompletionStage<Map<String, Check>> checkStandaloneStop(OptionalInt broker, Set<String> accepted) {
+        Check check = accepted.contains(StopCheck.ALL_TOPICS) ? Check.up(Map.of())
+                : Check.down("This is the only broker, so all topics are unavailable while it is stopped.");
+        return CompletableFuture.completedFuture(Map.of(StopCheck.STANDALONE, check));
+    }
+
+    /** Sets the {@link StopCheck}, and adds the check {@value #CHECK} if there is a cluster. */
     void register(BrokerStatus status);
 
     /** Whether no other broker can serve the partition. Only then does a missing log make this broker unready. */
@@ -49,6 +68,9 @@ public interface ClusterHealth {
 
     /** Why heartbeats do not reach the metadata database; empty while they do. */
     Optional<String> heartbeatFailure();
+
+    /** Whether the metadata database has a synchronous standby. That is not checked for a single broker. */
+    SynchronousStandby standby();
 
     /** The cluster's partitions that cannot take writes until the metadata can change again; see {@link UnwritablePartitions}. */
     List<UnwritablePartition> unwritable();

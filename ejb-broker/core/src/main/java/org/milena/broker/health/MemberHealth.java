@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.api.BrokerStatus;
 import org.milena.broker.api.BrokerStatus.Check;
+import org.milena.broker.api.StopCheck;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition;
@@ -25,18 +27,29 @@ public final class MemberHealth implements ClusterHealth {
     private final ReplicaManager replicas;
     private final HeartbeatStatus heartbeats;
     private final UnwritablePartitions unwritable;
+    private final StopCheck stopCheck;
+    private final StandbyWatch standby;
     private final StartupCatchUp catchUp;
 
-    public MemberHealth(ReplicaManager replicas, HeartbeatStatus heartbeats, UnwritablePartitions unwritable) {
+    public MemberHealth(ReplicaManager replicas, HeartbeatStatus heartbeats, UnwritablePartitions unwritable, StopCheck stopCheck,
+                        StandbyWatch standby) {
         this.replicas = replicas;
         this.heartbeats = heartbeats;
         this.unwritable = unwritable;
+        this.stopCheck = stopCheck;
+        this.standby = standby;
         this.catchUp = new StartupCatchUp(replicas);
     }
 
     @Override
     public void register(BrokerStatus status) {
         status.addReadiness(CHECK, this::check);
+        status.setStopCheck(stopCheck);
+    }
+
+    @Override
+    public SynchronousStandby standby() {
+        return standby.standby();
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.milena.broker.api.CheckNames;
 import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.HealthWarning.Code;
 import org.milena.broker.api.LogManagement.Directory;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.controller.config.UnknownSettings;
 import org.milena.broker.controller.recovery.LostPartitions;
 import org.milena.broker.health.BackupHealth;
@@ -169,6 +170,11 @@ public final class BrokerReport {
     /** Why heartbeats do not reach the metadata database; empty while they do, and on a standalone broker, which sends none. */
     public Optional<String> heartbeatFailure() {
         return cluster.heartbeatFailure();
+    }
+
+    /** See {@link ClusterHealth#standby}. */
+    public SynchronousStandby standby() {
+        return cluster.standby();
     }
 
     /** See {@link ClusterHealth#unwritable}. */

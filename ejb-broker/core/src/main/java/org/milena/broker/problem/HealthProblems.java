@@ -14,6 +14,7 @@ import org.milena.broker.api.HealthWarning;
 import org.milena.broker.api.LogManagement.Directory;
 import org.milena.broker.api.cluster.BrokerProblem;
 import org.milena.broker.api.cluster.BrokerProblem.Kind;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.health.UnwritablePartition;
 import org.milena.broker.operation.BrokerReport;
 import org.milena.broker.replication.PartitionNames;
@@ -46,7 +47,9 @@ public final class HealthProblems implements ProblemFinder {
         Stream<BrokerProblem> warnings = readiness.values().stream().flatMap(check -> check.warnings().stream()).flatMap(HealthProblems::of);
         Stream<BrokerProblem> database = report.heartbeatFailure().map(BrokerProblem.of(Kind.METADATA_DATABASE_UNAVAILABLE)::withDetail).stream();
         Stream<BrokerProblem> unclean = elections.recent(nowMs).map(burst -> BrokerProblem.of(burst.key()).withAmount(burst.amount()));
-        return Stream.of(failed, warnings, database, unwritable(report.unwritable()), unclean).flatMap(problems -> problems);
+        Stream<BrokerProblem> standby = report.standby() == SynchronousStandby.MISSING ? Stream.of(BrokerProblem.of(Kind.NO_SYNCHRONOUS_STANDBY))
+                : Stream.empty();
+        return Stream.of(failed, warnings, database, standby, unwritable(report.unwritable()), unclean).flatMap(problems -> problems);
     }
 
     /** One problem for each topic and cause. */

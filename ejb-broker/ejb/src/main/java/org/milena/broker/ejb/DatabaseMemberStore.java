@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.cluster.ClusterView;
 import org.milena.broker.cluster.Member;
 import org.milena.broker.cluster.MemberStore;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.metadata.BrokerSecurity;
 import org.milena.broker.metadata.MetadataImage.Address;
 import org.milena.persistence.ClusterRepository;
@@ -211,6 +213,19 @@ public final class DatabaseMemberStore implements MemberStore {
             }
             return null;
         });
+    }
+
+    @Override
+    public void confirmWritable() {
+        if (shared()) {
+            database.confirmCommit();
+        }
+    }
+
+    @Override
+    public SynchronousStandby standby() {
+        Optional<Boolean> isPresent = shared() ? database.hasSynchronousStandby() : Optional.empty();
+        return isPresent.map(present -> present ? SynchronousStandby.PRESENT : SynchronousStandby.MISSING).orElse(SynchronousStandby.UNKNOWN);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.milena.broker.metadata;
 
 import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.milena.broker.cluster.SynchronousStandby;
 
 /**
  * A {@link MemoryMetadataStore} with the faults of a database. Survives a simulated restart of the broker: hand the same one to the next.
@@ -10,6 +11,7 @@ import org.apache.kafka.common.Uuid;
 public final class InMemoryMetadataStore extends MemoryMetadataStore {
 
     private RuntimeException failure;
+    private volatile SynchronousStandby standby = SynchronousStandby.UNKNOWN;
     private String unlucky;
     private Error error;
     private RuntimeException updateFailure;
@@ -26,6 +28,15 @@ public final class InMemoryMetadataStore extends MemoryMetadataStore {
     /** The same data for another broker, with faults of its own. */
     public InMemoryMetadataStore forAnother() {
         return new InMemoryMetadataStore(data);
+    }
+
+    public void setStandby(SynchronousStandby state) {
+        standby = state;
+    }
+
+    @Override
+    public SynchronousStandby standby() {
+        return standby;
     }
 
     /** The database is gone for this broker alone, until null is set: all but what a start reads, and by which tests look, fails with this. */

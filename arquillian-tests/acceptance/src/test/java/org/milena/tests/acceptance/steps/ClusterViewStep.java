@@ -18,11 +18,12 @@ import org.milena.tests.acceptance.cluster.User;
 
 /**
  * The console and the REST API of each server show the certificates, clients and denials of all brokers. During the outage they name the broker that
- * is missing.
+ * is missing, and no other broker can be stopped.
  */
 public final class ClusterViewStep extends Step {
 
     private static final String CLUSTER = Administrator.API + "/cluster";
+    private static final String STOPPABLE = "/milena/health/stoppable";
 
     private final String id = Cluster.unique("onlooker");
     private Admin client;
@@ -75,14 +76,19 @@ public final class ClusterViewStep extends Step {
         Server live = cluster.liveServer();
         Wait.untilAsserted(victim + " is missing", () -> assertThat(admin().get(live, CLUSTER + "/activity").get("missing"))
                 .anyMatch(each -> each.get("broker").asInt() == victim.id() && each.get("reason").asText().equals("offline")));
+        assertThat(admin().expect(live, "GET", STOPPABLE + "?accept=*", null, 503).body()).contains("would fall below min.insync.replicas");
+        admin().expect(live, "GET", STOPPABLE + "?broker=none", null, 400);
+        admin().awaitPage(live, "/milena/brokers", "Can be stopped now", "would fall below min.insync.replicas");
         for (String page : List.of("overview", "security", "transactions")) {
             admin().awaitPage(live, "/milena/" + page, "No data from offline broker " + victim.id());
         }
     }
 
     @Override
-    public void verify(Server victim) {
+    public void verify(Server victim) throws Exception {
         assertComplete(victim);
+        admin().awaitPage(victim, "/milena/overview", "The metadata database has no synchronous standby");
+        admin().expect(victim, "GET", STOPPABLE + "?accept=*", null, 200);
     }
 
     private void assertComplete(Server server) {

@@ -66,6 +66,8 @@ public record BrokerProblem(Kind kind, String group, String topic, String subjec
         CLOCK_DIFFERS,
         /** The scrub has not read all of the log directory {@code subject} for {@code amount} milliseconds, which exceeds its interval. */
         SCRUB_OVERDUE,
+        /** The metadata database of a cluster has no synchronous standby. */
+        NO_SYNCHRONOUS_STANDBY,
         /** A broker of a later release has reported the kind {@code subject}. */
         OTHER
     }

@@ -7,6 +7,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.milena.broker.cluster.Membership.MemberStatus;
+import org.milena.broker.cluster.SynchronousStandby;
 import org.milena.broker.health.ClusterHealth;
 import org.milena.broker.health.UnwritablePartition;
 import org.milena.broker.health.UnwritablePartition.Reason;
@@ -53,6 +54,10 @@ final class ClusterMetrics implements MultiCollector {
                 health.catchingUp().size());
         out.gauge("milena_replicas_stalled", "Followers on this broker that make no progress; the log and the console give the reason",
                 replicas.stalledReplicas().size());
+        if (health.standby() != SynchronousStandby.UNKNOWN) {
+            out.gauge("milena_metadata_synchronous_standby", "1 while the metadata database has a synchronous standby; absent if that cannot be read",
+                    health.standby() == SynchronousStandby.PRESENT ? 1 : 0);
+        }
         unwritable(out);
         return out.build();
     }

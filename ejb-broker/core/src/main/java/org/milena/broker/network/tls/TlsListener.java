@@ -49,6 +49,7 @@ final class TlsListener implements AutoCloseable {
     private StoreWatcher requested;
     private volatile TrustManagerFactory trust;
     private final LogThrottle expiryWarnings = new LogThrottle(Duration.ofDays(1));
+    private final LogThrottle expiredErrors = new LogThrottle(Duration.ofHours(1));
     private volatile ServerKeys keys;
     private volatile boolean reloadFailed;
     /** Guarded by this, so that no engine is created from a released context. */
@@ -194,10 +195,15 @@ final class TlsListener implements AutoCloseable {
         Instant now = now();
         if (!certificate.needsRenewal(now)) {
             expiryWarnings.reset();
-        } else if (expiryWarnings.tryAcquire(now.toEpochMilli())) {
-            LOG.log(Level.WARNING, "The certificate {0} of listener {1} {2} at {3}, after which clients cannot connect. Renew it in {4}.",
-                    certificate.subject(), config.name(), now.isAfter(certificate.notAfter()) ? "expired" : "expires", certificate.notAfter(),
-                    keystore.source());
+            expiredErrors.reset();
+            return;
+        }
+        boolean hasExpired = now.isAfter(certificate.notAfter());
+        LogThrottle throttle = hasExpired ? expiredErrors : expiryWarnings;
+        if (throttle.tryAcquire(now.toEpochMilli())) {
+            LOG.log(hasExpired ? Level.ERROR : Level.WARNING,
+                    "The certificate {0} of listener {1} {2} at {3}, after which clients cannot connect. Renew it in {4}.",
+                    certificate.subject(), config.name(), hasExpired ? "expired" : "expires", certificate.notAfter(), keystore.source());
         }
     }
 

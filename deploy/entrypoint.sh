@@ -9,7 +9,11 @@ trap 'exit 143' TERM INT
 
 # These variables are no configs, so the broker would warn of them.
 broker=${MILENA_BROKER:-true} services=${MILENA_SERVICES:-} tls_dir=${MILENA_WEB_TLS_DIR:-}
-unset MILENA_BROKER MILENA_SERVICES MILENA_WEB_TLS_DIR
+applications=${MILENA_APPLICATIONS:-true} timeout=${MILENA_TIMEOUT:-600}
+unset MILENA_BROKER MILENA_SERVICES MILENA_WEB_TLS_DIR MILENA_APPLICATIONS MILENA_TIMEOUT
+
+# In seconds, for WildFly's own limits of a start. This script ends a start that makes no progress. WildFly overflows at 24 days.
+wildfly_timeout=1000000
 
 base=/tmp/wildfly
 deployments=$base/deployments
@@ -25,7 +29,25 @@ fail() {
 create_base() {
     rm -rf "$base"
     cp -R "$JBOSS_HOME/standalone" "$base"
-    sed -i '/<handler name="FILE"\/>/d' "$base/configuration/standalone.xml"
+    sed -i -e '/<handler name="FILE"\/>/d' -e "/deployment-timeout=/!s/<deployment-scanner /&deployment-timeout=\"$wildfly_timeout\" /" \
+        "$base/configuration/standalone.xml"
+}
+
+# JDBC drivers stay, because a data source in standalone.xml fails without its driver.
+select_applications() {
+    case $applications in
+        true) return ;;
+        false) ;;
+        *) fail "MILENA_APPLICATIONS is \"$applications\", but must be true or false." ;;
+    esac
+    own_deployments ! -name milena.ear ! -exec grep -qsF META-INF/services/java.sql.Driver {} \; -exec rm -rf {} +
+    own_deployments ! -name milena.ear ! -name '*.jar' -exec rm -rf {} +
+    sed -i '/<deployments>/,/<\/deployments>/d' "$base/configuration/standalone.xml"
+}
+
+# own_deployments [FIND_ARGUMENT...]
+own_deployments() {
+    find "$deployments/" -mindepth 1 -maxdepth 1 ! -name README.txt ! -name milena-connect.war ! -name milena-sql.war "$@"
 }
 
 add_resource_adapters() {
@@ -43,8 +65,7 @@ add_resource_adapters() {
 }
 
 has_own_applications() {
-    [ -n "$(find "$deployments/" -mindepth 1 -maxdepth 1 ! -name README.txt ! -name milena-connect.war ! -name milena-sql.war)" ] \
-        || grep -q '<deployment ' "$base/configuration/standalone.xml"
+    [ "$applications" = true ] && { [ -n "$(own_deployments)" ] || grep -q '<deployment ' "$base/configuration/standalone.xml"; }
 }
 
 # Connect and SQL use no resource adapter. Without a broker, an adapter would only fail each scan for XA branches.
@@ -148,8 +169,9 @@ is_running() {
     kill -0 "$server" 2> /dev/null
 }
 
-# WildFly keeps running after a failed deployment. Exit instead, so that the container is restarted.
+# WildFly keeps running after a failed deployment, and waits for a stuck one. Exit instead, so that the container is restarted.
 await_deployment() {
+    waited=0 reported=
     while is_running && [ ! -e "$deployments/$1.deployed" ]; do
         if [ -e "$deployments/$1.failed" ]; then
             kill "$server"
@@ -157,7 +179,15 @@ await_deployment() {
             [ "$1" != milena.ear ] || fail 'Stopping, because Milena failed to deploy. Look for "Milena does not start" above.'
             fail "Stopping, because $1 failed to deploy. Look for the first ERROR above."
         fi
+        progress=$(cat "$base/start-progress" 2> /dev/null || true)
+        if [ "$progress" != "$reported" ]; then
+            waited=0 reported=$progress
+        elif [ $waited -ge "$timeout" ]; then
+            kill "$server"
+            fail "Stopping, because the start has made no progress for $timeout seconds. Raise MILENA_TIMEOUT if it needs longer."
+        fi
         sleep 1 || true
+        waited=$((waited + 1))
     done
 }
 
@@ -182,7 +212,11 @@ case ${1:-} in
     restore | promote | backup) run_recovery "$@" ;;
 esac
 
+case $timeout in
+    *[!0-9]*) fail "MILENA_TIMEOUT is \"$timeout\", but must be a number of seconds." ;;
+esac
 create_base
+select_applications
 select_services
 select_broker
 if [ "$broker" = true ] || has_own_applications; then
@@ -207,14 +241,15 @@ export LAUNCH_JBOSS_IN_BACKGROUND=1
 # -b                   all addresses, also those of IPv6
 # data.dir             keeps the transaction manager's log on the volume, but not WildFly's copy of the EAR (content.dir)
 # tx.node.id           must differ between the servers of a cluster, and stay the same across restarts
-# blocking.timeout     allows ten minutes for log recovery
 # expressions.enabled  takes values literally: a password may contain $$ or ${
 "$JBOSS_HOME/bin/standalone.sh" -b 0.0.0.0 \
     -Djboss.server.base.dir="$base" \
     -Djboss.server.data.dir="$MILENA_DATA_DIR/wildfly" \
     -Djboss.server.content.dir="$base/content" \
     -Djboss.tx.node.id="milena-${MILENA_NODE_ID:-1}" \
-    -Djboss.as.management.blocking.timeout=600 \
+    -Djboss.as.management.blocking.timeout=$wildfly_timeout \
+    -Dorg.milena.start.progress="$base/start-progress" \
+    -Dorg.milena.start.timeout="$timeout" \
     -Dmp.config.property.expressions.enabled=false \
     "$@" &
 server=$!

@@ -87,7 +87,7 @@ from_template() {
     mv "$base/$1.$$" "$base/$1"
 }
 
-# Adds what the base lacks. Existing files belong to the user and never change.
+# Adds what the base lacks. Existing files belong to the user.
 create_base() {
     if ! (umask 077 && mkdir -p "$base") || [ ! -w "$base" ]; then
         fail "$base is not writable. Set MILENA_BASE to a directory that this user may write to."

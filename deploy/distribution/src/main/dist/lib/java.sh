@@ -1,6 +1,9 @@
 # Part of bin/milena: the command lines of WildFly and jboss-cli. WildFly's own scripts split paths at spaces and evaluate their arguments.
 # shellcheck shell=sh
 
+# In seconds, for WildFly's own limits of a start. The launcher ends a start that makes no progress. WildFly overflows at 24 days.
+wildfly_timeout=1000000
+
 find_java() {
     java=${JAVA_HOME:+$JAVA_HOME/bin/}java
     command -v "$java" > /dev/null || fail "$java was not found. Install Java 17 or newer, and put it on the PATH or set JAVA_HOME."
@@ -53,7 +56,8 @@ exec_wildfly() {
         -Dorg.jboss.logmanager.nocolor=true -Dlauncher.console.level="$console_level" \
         -Djboss.home.dir="$JBOSS_HOME" -Djboss.server.base.dir="$server" -Dmilena.data.dir="$base" \
         -Djboss.bind.address="$web_address" -Djboss.socket.binding.port-offset="$port_offset" -Djboss.tx.node.id="$tx_node_id" \
-        -Djboss.as.management.blocking.timeout="$timeout" -Dmp.config.property.expressions.enabled=false \
+        -Dorg.milena.start.progress="$server/tmp/start-progress" -Dorg.milena.start.timeout="$timeout" \
+        -Djboss.as.management.blocking.timeout=$wildfly_timeout -Dmp.config.property.expressions.enabled=false \
         ${JAVA_OPTS:--Xms128m -Xmx1g} \
         -jar "$JBOSS_HOME/jboss-modules.jar" -mp "$JBOSS_MODULEPATH" org.jboss.as.standalone "$@"
 }

@@ -1,4 +1,4 @@
-# Part of bin/milena: starts, finds and stops the server's process.
+# Part of bin/milena: starts and finds the server's process.
 # shellcheck shell=sh
 
 command_line() {
@@ -51,8 +51,20 @@ prepare_start() {
     read_tx_node_id
     modular=$(module_options)
     choose_class_archive
+    lift_scanner_timeout
     # A killed server leaves its unpacked deployments behind.
-    rm -rf "$server/tmp/startup-marker" "$server/tmp/vfs"
+    rm -rf "$server/tmp/startup-marker" "$server/tmp/start-progress" "$server/tmp/console-url" "$server/tmp/vfs"
+}
+
+# The scanner would fail a deployment after ten minutes, whatever its progress. A timeout that the operator has set stays.
+lift_scanner_timeout() {
+    file=$server/configuration/standalone.xml
+    if [ -w "$file" ] && grep -q '<deployment-scanner ' "$file" && ! grep -q deployment-timeout= "$file"; then
+        cp -p "$file" "$file.new"
+        sed "s/<deployment-scanner /&deployment-timeout=\"$wildfly_timeout\" /" "$file" > "$file.new"
+        sync "$file.new"
+        mv "$file.new" "$file"
+    fi
 }
 
 # The errors since WildFly last logged that it is starting, without stack traces.
@@ -67,30 +79,43 @@ config_warnings() {
         END { printf "%s", found }' "$server/log/server.log" 2> /dev/null || true
 }
 
-# A restored broker may wait for minutes. Prints that, if this process has logged it.
-report_import_wait() {
-    [ -n "$(find "$server/log/server.log" -newer "$base/milena.pid" 2> /dev/null)" ] || return 1
-    awk '/WFLYSRV0049/ { found = "" } sub(/.*This broker waits for node/, "This broker waits for node") { found = $0 }
-        END { if (!found) exit 1; print found "." }' "$server/log/server.log"
-}
-
 # WildFly writes the first marker when its boot ends, with or without errors.
 has_booted() {
     [ -s "$server/tmp/startup-marker" ] && { [ -e "$base/deployments/milena.ear.deployed" ] || [ -e "$base/deployments/milena.ear.failed" ]; }
 }
 
-# Fails if the process ends first.
+# Fails if the process ends first. The timeout begins again whenever the broker reports progress.
 await_boot() {
     waited=0 reported=
     until has_booted; do
         kill -0 "$pid" 2> /dev/null || return 1
-        if [ -z "$reported" ] && [ $((waited % 10)) = 9 ] && report_import_wait; then reported=yes; fi
-        if [ $waited -ge "$timeout" ]; then
-            abandon_start "Milena did not start within $timeout seconds. Raise MILENA_TIMEOUT if log recovery needs longer."
+        progress=$(cat "$server/tmp/start-progress" 2> /dev/null || true)
+        if [ -n "$progress" ] && [ "$progress" != "$reported" ]; then
+            [ "$command" = run ] || printf '%s\n' "$progress"
+            waited=0 reported=$progress
+        elif [ $waited -ge "$timeout" ]; then
+            abandon_start "Milena did not start: it has made no progress for $timeout seconds. Raise MILENA_TIMEOUT if it needs longer."
         fi
         sleep 1 || true
         waited=$((waited + 1))
     done
+    note_console_url
+}
+
+# For stop, which cannot rely on the log, because that is rotated.
+note_console_url() {
+    [ ! -s "$server/tmp/console-url" ] || return 0
+    awk -v root="$(context_root)" '
+        /WFLYSRV0049/ { url = "" }
+        /WFLYUT0006.* HTTPS? / && url !~ /^http:/ { url = (/HTTPS/ ? "https" : "http") "://" $NF "/" root "/" }
+        END { if (url) print url }' "$server/log/server.log" > "$server/tmp/console-url" 2> /dev/null || true
+}
+
+context_root() {
+    root=$(command_line | sed -n 's|.*-Dmilena.web.context.root=/*\([^ ]*\).*|\1|p')
+    [ -n "$root" ] || root=$(sed -n 's|.*name="milena.web.context.root" value="/*\([^"]*\).*|\1|p' "$server/configuration/standalone.xml")
+    root=${root%/}
+    printf '%s\n' "${root:-milena}"
 }
 
 abandon_start() {
@@ -142,8 +167,7 @@ start_server() {
 
 # For display only: a line that the log lacks is left out.
 print_addresses() {
-    root=$(command_line | sed -n 's|.*-Dmilena.web.context.root=/*\([^ ]*\).*|\1|p')
-    awk -v root="${root:-milena}" '
+    awk -v root="$(context_root)" '
         function bracketed(address) {
             if (address ~ /^[0-9a-fA-F]*:[0-9a-fA-F:.]*:[0-9]+$/) { sub(/:[0-9]+$/, "]&", address); return "[" address }
             return address
@@ -179,26 +203,6 @@ run_server() {
     rm -f "$base/milena.pid"
     # A JVM that SIGTERM has shut down exits with 143.
     [ "$status" = 143 ] || exit "$status"
-}
-
-terminate() {
-    kill "$pid" || ! is_server || fail "Process $pid cannot be stopped. Run this command as the user who started it."
-    waited=0
-    while is_server; do
-        [ $waited -lt "$timeout" ] || fail "Process $pid is still shutting down after $timeout seconds. Wait, or end it with kill -9 $pid."
-        sleep 1
-        waited=$((waited + 1))
-    done
-    is_running || rm -f "$base/milena.pid"
-}
-
-stop_server() {
-    if is_running; then
-        terminate
-        echo "Milena has stopped."
-    else
-        printf 'Milena is not running in %s.\n' "$base"
-    fi
 }
 
 report_status() {

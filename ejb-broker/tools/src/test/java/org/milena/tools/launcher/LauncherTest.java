@@ -118,6 +118,32 @@ class LauncherTest {
     }
 
     @Test
+    void aStartIsStoppedOnlyWithoutProgress() throws IOException {
+        environment.putAll(Map.of("MILENA_TIMEOUT", "2", "PROGRESS", "stuck"));
+        assertThat(milena(1, "start")).contains("Loaded 0 logs", "no progress for 2 seconds");
+
+        environment.put("PROGRESS", "changing");
+        Path configuration = write(base.resolve("wildfly/configuration/standalone.xml"), "<deployment-scanner path=\"deployments\"/>");
+        try (ExternalProcess start = launch("start")) {
+            start.await("more reports than the timeout has seconds", Wait.TIMEOUT, lines -> lines.size() > 3);
+            write(base.resolve("recovered"), "");
+            start.awaitSuccess(Wait.TIMEOUT);
+        }
+        assertThat(configuration).hasContent("<deployment-scanner deployment-timeout=\"1000000\" path=\"deployments\"/>");
+        assertThat(recorded("arguments")).contains("-Djboss.as.management.blocking.timeout=1000000");
+    }
+
+    @Test
+    void aStopAsksTheServerAndOnlyOneThatWaitsObeys() {
+        environment.putAll(Map.of("LISTENS", "0.0.0.0:8443", "STOP_CHECK", "1"));
+        milena(0, "start");
+        assertThat(milena(1, "stop", "--wait", "--accept", "a,b")).contains("StopCheckCommand https://0.0.0.0:8443/milena/ ,a,b wait");
+        milena(0, "status");
+        assertThat(milena(2, "stop", "--force")).contains("--wait");
+        assertThat(milena(0, "stop")).contains("warn", "has stopped");
+    }
+
+    @Test
     void runTakesVariablesLiterallyAndEndsOnSigterm() throws IOException {
         write(base.resolve("server.env"), "SECRET=old\nSECRET=$(id) 'a\\b=\r\nMILENA_PORT_OFFSET=1\nJAVA_OPTS=-Xmx2g *");
         environment.put("MILENA_PORT_OFFSET", "100");
@@ -209,11 +235,12 @@ class LauncherTest {
         Files.createSymbolicLink(directory.resolve("milena"), Path.of(name, "bin", "milena"));
     }
 
-    private ExternalProcess launch(String command) {
-        return ExternalProcess.start(List.of("sh", directory.resolve("milena").toString(), command), environment);
+    private ExternalProcess launch(String... command) {
+        Stream<String> launcher = Stream.of("sh", directory.resolve("milena").toString());
+        return ExternalProcess.start(Stream.concat(launcher, Stream.of(command)).toList(), environment);
     }
 
-    private String milena(int expectedStatus, String command) {
+    private String milena(int expectedStatus, String... command) {
         try (ExternalProcess process = launch(command)) {
             int status = process.awaitExit(Wait.TIMEOUT);
             String output = process.out() + " " + process.err();

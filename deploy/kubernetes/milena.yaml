@@ -141,6 +141,7 @@ spec:
                   key: admin-password
             - name: JAVA_OPTS
               value: -Xms1g -Xmx1g
+          # Never fails a long log recovery: the container ends a start without progress.
           # The other probes begin once this one has passed. Until then, requests time out or return 404.
           startupProbe:
             httpGet:
@@ -148,7 +149,7 @@ spec:
               port: http
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 132
+            failureThreshold: 200000
           readinessProbe:
             httpGet:
               path: /milena/health/ready

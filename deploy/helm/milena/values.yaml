@@ -8,6 +8,8 @@ imagePullSecrets: []
 secret: milena
 # Has the API tokens "services" (an administrator's) and "viewer". Connect, SQL, Prometheus and the removal of brokers need it.
 tokenSecret: milena-tokens
+# Other names for the keys of any secret here, such as database-password: password.
+secretKeys: {}
 
 tls:
   # SASL_SSL, enforced ACLs and HTTPS. If it is false, anyone who reaches the Kafka port can read, write and delete everything.
@@ -38,7 +40,13 @@ brokers:
   secretVariables: []
   # Secrets whose keys become the files /etc/milena/secrets/SECRET/KEY.
   secretFiles: []
+  # As in a pod's spec. Each broker gets a node of its own in any case.
+  affinity: {}
+  extraVolumes: []
+  extraVolumeMounts: []
   serviceAccountAnnotations: {}
+  # Topics with too few replicas for a restart, whose downtime holds up no rollout or drain. "*" stands for all of them.
+  acceptedDowntime: []
 
 # A second listener, with a service for each broker. {id} stands for the broker's id in the host and the annotations.
 external:
@@ -74,6 +82,9 @@ connect:
   config: {}
   secretVariables: []
   secretFiles: []
+  affinity: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 sql:
   enabled: false
@@ -89,6 +100,9 @@ sql:
   config: {}
   secretVariables: []
   secretFiles: []
+  affinity: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 monitoring:
   # A PodMonitor and a PrometheusRule, for the Prometheus Operator.
@@ -102,6 +116,8 @@ monitoring:
 nodeSelector: {}
 tolerations: []
 podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
 
 # Leaves the choice of the volumes' group to OpenShift. Helm detects OpenShift, so only "helm template" needs this.
 openShift: false

@@ -22,7 +22,32 @@ nodeSelector: {{ toJson . }}
 {{- with .Values.tolerations }}
 tolerations: {{ toJson . }}
 {{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
 {{- end }}
+{{- end }}
+
+{{/* (list $ COMPONENT) */}}
+{{- define "milena.podLabels" -}}
+{{ include "milena.selector" . }}
+{{- range $key, $value := (first .).Values.podLabels }}
+{{ toJson $key }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+
+{{/* The user's affinity, and besides it a node for each broker. Prints JSON. */}}
+{{- define "milena.brokerAffinity" }}
+{{- $affinity := deepCopy (.Values.brokers.affinity | default dict) }}
+{{- $apart := $affinity.podAntiAffinity | default dict }}
+{{- $selector := dict "matchLabels" (include "milena.selector" (list . "broker") | fromYaml) }}
+{{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $ownNode := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $selector }}
+{{- $_ := set $apart $required (append (get $apart $required | default list) $ownNode) }}
+{{- toJson (set $affinity "podAntiAffinity" $apart) }}
+{{- end }}
+
+{{/* (list $ ... KEY): the name that the user's secret has for one of the chart's keys. */}}
+{{- define "milena.key" }}{{ get ((first .).Values.secretKeys | default dict) (last .) | default (last .) }}{{ end }}
 
 {{/* The fields of every container. Takes the image. */}}
 {{- define "milena.container" -}}
@@ -58,9 +83,9 @@ resources:
     fieldRef: {fieldPath: {{ last . | quote }}}
 {{- end }}
 
-{{/* (list NAME SECRET KEY) */}}
+{{/* (list $ NAME SECRET KEY) */}}
 {{- define "milena.secretVariable" -}}
-- name: {{ first . }}
+- name: {{ index . 1 }}
   valueFrom:
-    secretKeyRef: {name: {{ index . 1 | quote }}, key: {{ last . }}}
+    secretKeyRef: {name: {{ index . 2 | quote }}, key: {{ include "milena.key" . | quote }}}
 {{- end }}

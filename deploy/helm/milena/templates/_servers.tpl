@@ -7,7 +7,7 @@ revision, and a broker that restarts during a rollout keeps its config. Unlike a
 {{- define "milena.serverMetadata" -}}
 {{- $ := first . -}}
 labels:
-  {{- include "milena.selector" (list $ (index . 1)) | nindent 2 }}
+  {{- include "milena.podLabels" (list $ (index . 1)) | nindent 2 }}
   milena.org/server: "true"
 annotations:
   {{- range $key, $value := $.Values.podAnnotations }}
@@ -37,6 +37,9 @@ annotations:
 {{- range $index, $secret := (last .).secretFiles }}
 - {name: secret-{{ $index }}, mountPath: /etc/milena/secrets/{{ $secret }}, readOnly: true}
 {{- end }}
+{{- range (last .).extraVolumeMounts }}
+- {{ toJson . }}
+{{- end }}
 {{- end }}
 
 {{/* (list $ VALUES) */}}
@@ -49,23 +52,26 @@ annotations:
 - name: tmp
   emptyDir: {}
 {{- if (first .).Values.tls.enabled }}
-{{ include "milena.secretVolume" (list "tls" (first .).Values.tls.secret "tls.crt" "tls.key" "ca.crt") }}
+{{ include "milena.secretVolume" (list (first .) "tls" (first .).Values.tls.secret "tls.crt" "tls.key" "ca.crt") }}
 {{- end }}
 {{- range $index, $secret := (last .).secretFiles }}
-{{ include "milena.secretVolume" (list (print "secret-" $index) $secret) }}
+{{ include "milena.secretVolume" (list (first $) (print "secret-" $index) $secret) }}
+{{- end }}
+{{- range (last .).extraVolumes }}
+- {{ toJson . }}
 {{- end }}
 {{- end }}
 
-{{/* (list NAME SECRET KEY...): readable by the pod's fsGroup. The pod does not start if a key is missing. */}}
+{{/* (list $ NAME SECRET KEY...): readable by the pod's fsGroup. The pod does not start if a key is missing. */}}
 {{- define "milena.secretVolume" -}}
-- name: {{ first . }}
+- name: {{ index . 1 }}
   secret:
-    secretName: {{ index . 1 | quote }}
+    secretName: {{ index . 2 | quote }}
     defaultMode: 288 # 0440
-    {{- with slice . 2 }}
+    {{- with slice . 3 }}
     items:
       {{- range . }}
-      - {key: {{ . }}, path: {{ . }}}
+      - {key: {{ include "milena.key" (list (first $) .) | quote }}, path: {{ . }}}
       {{- end }}
     {{- end }}
 {{- end }}

@@ -7,7 +7,7 @@ metadata:
   annotations: {{ toJson . }}
   {{- end }}
 ---
-# Limits drains of nodes and the rollout together.
+# Limits drains of nodes and the rollout together. The rollout's pod uses up the budget, by being unready, while a broker must not stop.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -16,7 +16,9 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      {{- include "milena.selector" (list . "broker") | nindent 6 }}
+      {{- include "milena.selector" (list . "") | nindent 6 }}
+    matchExpressions:
+      - {key: app.kubernetes.io/component, operator: In, values: [broker, rollout]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -42,13 +44,7 @@ spec:
       automountServiceAccountToken: false
       # Moving leadership takes 10 s at most; the rest is for flushing the logs.
       terminationGracePeriodSeconds: 120
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  {{- include "milena.selector" (list . "broker") | nindent 18 }}
+      affinity: {{ include "milena.brokerAffinity" . }}
       {{- if .Values.zones.enabled }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -83,13 +79,13 @@ spec:
             {{- include "milena.fieldVariable" (list "MILENA_NODE_ID" "metadata.labels['apps.kubernetes.io/pod-index']") | nindent 12 }}
             - name: MILENA_ADVERTISED_LISTENERS
               value: INTERNAL://$(POD_NAME).{{ include "milena.host" (list . "-pods") }}:9092
-            {{- include "milena.secretVariable" (list "MILENA_DATASOURCE_URL" .Values.secret "database-url") | nindent 12 }}
-            {{- include "milena.secretVariable" (list "MILENA_DATASOURCE_USER" .Values.secret "database-user") | nindent 12 }}
-            {{- include "milena.secretVariable" (list "MILENA_DATASOURCE_PASSWORD" .Values.secret "database-password") | nindent 12 }}
-            {{- include "milena.secretVariable" (list "MILENA_ADMIN_PASSWORD" .Values.secret "admin-password") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_DATASOURCE_URL" .Values.secret "database-url") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_DATASOURCE_USER" .Values.secret "database-user") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_DATASOURCE_PASSWORD" .Values.secret "database-password") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_ADMIN_PASSWORD" .Values.secret "admin-password") | nindent 12 }}
             {{- with .Values.tieredStorage.secret }}
-            {{- include "milena.secretVariable" (list "MILENA_REMOTE_S3_ACCESS_KEY_ID" . "access-key-id") | nindent 12 }}
-            {{- include "milena.secretVariable" (list "MILENA_REMOTE_S3_SECRET_ACCESS_KEY" . "secret-access-key") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_REMOTE_S3_ACCESS_KEY_ID" . "access-key-id") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ "MILENA_REMOTE_S3_SECRET_ACCESS_KEY" . "secret-access-key") | nindent 12 }}
             {{- end }}
             {{- if .Values.zones.enabled }}
             - name: ZONE_SOURCE
@@ -107,12 +103,12 @@ spec:
             {{- if .Values.external.enabled }}
             - {name: external, containerPort: 9094}
             {{- end }}
-          # Allows 11 minutes for log recovery. The other probes begin once this one has passed.
+          # Never fails a long log recovery: the container ends a start without progress. The other probes begin once this one has passed.
           startupProbe:
             {{- include "milena.httpGet" (list . "/milena/health/started") | nindent 12 }}
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 132
+            failureThreshold: 200000
           readinessProbe:
             {{- include "milena.httpGet" (list . "/milena/health/ready") | nindent 12 }}
             periodSeconds: 5
@@ -131,7 +127,7 @@ spec:
       volumes:
         {{- include "milena.serverVolumes" $server | nindent 8 }}
         {{- if and .Values.external.enabled .Values.external.tlsSecret }}
-        {{- include "milena.secretVolume" (list "external-tls" .Values.external.tlsSecret "tls.crt" "tls.key") | nindent 8 }}
+        {{- include "milena.secretVolume" (list . "external-tls" .Values.external.tlsSecret "tls.crt" "tls.key") | nindent 8 }}
         {{- end }}
         {{- if and .Values.zones.enabled (eq .Values.zones.source "node") }}
         # Only the init container gets the service account's token.

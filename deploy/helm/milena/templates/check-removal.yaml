@@ -39,7 +39,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "milena.selector" (list . "check") | nindent 8 }}
+        {{- include "milena.podLabels" (list . "check") | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
@@ -63,7 +63,7 @@ spec:
               value: {{ quote .Values.tokenSecret }}
             - name: TOKEN
               valueFrom:
-                secretKeyRef: {name: {{ quote .Values.tokenSecret }}, key: viewer, optional: true}
+                secretKeyRef: {name: {{ quote .Values.tokenSecret }}, key: {{ include "milena.key" (list . "viewer") | quote }}, optional: true}
             {{- include "milena.fieldVariable" (list "POD_NAMESPACE" "metadata.namespace") | nindent 12 }}
       {{- if .Values.tls.enabled }}
             - name: CURL_CA_BUNDLE
@@ -71,5 +71,5 @@ spec:
           volumeMounts:
             - {name: tls, mountPath: /etc/milena/tls, readOnly: true}
       volumes:
-        {{- include "milena.secretVolume" (list "tls" .Values.tls.secret "ca.crt") | nindent 8 }}
+        {{- include "milena.secretVolume" (list . "tls" .Values.tls.secret "ca.crt") | nindent 8 }}
       {{- end }}

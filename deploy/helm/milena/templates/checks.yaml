@@ -35,3 +35,23 @@
     {{- fail "Set tieredStorage.url, such as s3://my-bucket/milena. Without it, the other values of tieredStorage have no effect." }}
   {{- end }}
 {{- end }}
+{{- range $section := list "brokers" "connect" "sql" }}
+  {{- $values := get $.Values $section }}
+  {{- $limit := dig "limits" "memory" 0 $values.resources }}
+  {{- $limitBytes := include "milena.quantityBytes" $limit | int64 }}
+  {{- $runs := or (eq $section "brokers") $values.enabled }}
+  {{- $takesAll := regexMatch `-XX:MaxRAMPercentage=100` $values.javaOptions }}
+  {{- if and $runs $limitBytes (or $takesAll (ge (include "milena.heapBytes" $values.javaOptions | int64) $limitBytes)) }}
+    {{- fail (printf "%s.javaOptions: the heap does not fit into the memory limit of %v. Lower it, or raise the limit." $section $limit) }}
+  {{- end }}
+  {{- range $values.extraVolumes }}
+    {{- if regexMatch `^(data|properties|tmp|tls|external-tls|kubernetes-api|secret-[0-9]+)$` .name }}
+      {{- fail (printf "%s.extraVolumes: the chart has a volume named %s. Choose another name." $section .name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- range $key, $value := .Values.podLabels }}
+  {{- if has $key (list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" "milena.org/server") }}
+    {{- fail (printf "podLabels: the chart selects its pods by %s. Remove the label." $key) }}
+  {{- end }}
+{{- end }}

@@ -35,6 +35,9 @@ spec:
       automountServiceAccountToken: false
       # Connectors and queries commit before they stop.
       terminationGracePeriodSeconds: 120
+      {{- with $values.affinity }}
+      affinity: {{ toJson . }}
+      {{- end }}
       topologySpreadConstraints:
         {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
         {{- if or $.Values.zones.enabled (eq . "kubernetes.io/hostname") }}
@@ -49,7 +52,12 @@ spec:
       containers:
         - name: milena
           {{- include "milena.container" ($values.image | default $.Values.image) | nindent 10 }}
+          # Under a broker's name, the recovery of an XA data source in the image would roll back that broker's branches.
+          args: ["-Djboss.tx.node.id=milena-{{ $service }}-$(POD_INDEX)"]
           {{- include "milena.serverEnvironment" $server | nindent 10 }}
+            {{- include "milena.fieldVariable" (list "POD_INDEX" "metadata.labels['apps.kubernetes.io/pod-index']") | nindent 12 }}
+            - name: MILENA_APPLICATIONS
+              value: "false"
             - name: MILENA_BROKER
               value: "false"
             - name: MILENA_SERVICES
@@ -58,7 +66,7 @@ spec:
               {{- $address := printf "$(POD_NAME).%s:%s" (include "milena.host" (list $ "-pods")) (include "milena.webPort" $) }}
               value: {{ include "milena.webScheme" $ }}://{{ $address }}/milena-{{ $service }}
             {{- $token := printf "MILENA_%s_MILENA_TOKEN" (upper $service) }}
-            {{- include "milena.secretVariable" (list $token $.Values.tokenSecret "services") | nindent 12 }}
+            {{- include "milena.secretVariable" (list $ $token $.Values.tokenSecret "services") | nindent 12 }}
           ports:
             - {name: web, containerPort: {{ include "milena.webPort" $ }}}
           # There is no liveness probe: a service restarts its own worker or engine, and waits for the brokers.

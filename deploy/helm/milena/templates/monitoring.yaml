@@ -31,13 +31,13 @@ spec:
       interval: 15s
       {{- if or $.Values.tls.enabled (ne $component "broker") }}
       authorization:
-        credentials: {name: {{ quote $.Values.tokenSecret }}, key: viewer}
+        credentials: {name: {{ quote $.Values.tokenSecret }}, key: {{ include "milena.key" (list $ "viewer") | quote }}}
       {{- end }}
       {{- if $.Values.tls.enabled }}
       tlsConfig:
         serverName: {{ include "milena.host" (list $ "") }}
         ca:
-          secret: {name: {{ quote $.Values.tls.secret }}, key: ca.crt}
+          secret: {name: {{ quote $.Values.tls.secret }}, key: {{ include "milena.key" (list $ "ca.crt") | quote }}}
       {{- end }}
       relabelings:
         - {action: replace, targetLabel: job, replacement: {{ $job }}}

@@ -72,6 +72,60 @@ class ChartTest {
     }
 
     @Test
+    void podsGetTheUsersLabelsPlacementKeysAndVolumes() throws Exception {
+        Map<String, JsonNode> objects = objects(template("""
+                podLabels: {team: payments}
+                priorityClassName: high
+                secretKeys: {database-password: password, ca.crt: root.pem, services: token}
+                connect: {enabled: true, affinity: {nodeAffinity: {}}}
+                brokers:
+                  javaOptions: -Xmx8g -Xmx3g
+                  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack}]}}
+                  extraVolumes: [{name: kerberos, configMap: {name: krb5}}]
+                  extraVolumeMounts: [{name: kerberos, mountPath: /etc/krb5}]
+                """));
+
+        assertThat(objects.values().stream().map(object -> object.at("/spec/template")).filter(pod -> !pod.isMissingNode())).hasSizeGreaterThan(2)
+                .allMatch(pod -> pod.at("/metadata/labels/team").asText().equals("payments"))
+                .allMatch(pod -> pod.at("/spec/priorityClassName").asText().equals("high"));
+        JsonNode broker = objects.get("StatefulSet/milena").at("/spec/template/spec");
+        assertThat(broker.get("affinity").findValuesAsText("topologyKey")).containsExactly("rack", "kubernetes.io/hostname");
+        assertThat(Commands.named(broker.at("/containers/0/env"), "MILENA_DATASOURCE_PASSWORD").findValuesAsText("key")).containsExactly("password");
+        assertThat(Commands.named(broker.get("volumes"), "tls").findValuesAsText("key")).containsExactly("tls.crt", "tls.key", "root.pem");
+        assertThat(Commands.named(broker.get("volumes"), "kerberos").has("configMap")).isTrue();
+        assertThat(Commands.named(broker.at("/containers/0/volumeMounts"), "kerberos").get("mountPath").asText()).isEqualTo("/etc/krb5");
+        JsonNode connect = objects.get("StatefulSet/milena-connect").at("/spec/template/spec");
+        assertThat(connect.get("affinity").has("nodeAffinity")).isTrue();
+        assertThat(Commands.named(connect.at("/containers/0/env"), "MILENA_CONNECT_MILENA_TOKEN").findValuesAsText("key")).containsExactly("token");
+    }
+
+    /** The entry script runs with a stand-in for WildFly, which prints the last XA name among its arguments, and its deployments. */
+    @Test
+    void aServicesPodHasNoApplicationAndItsOwnXaName() throws Exception {
+        JsonNode container = objects(template("{tls: {enabled: false}, connect: {enabled: true}}")).get("StatefulSet/milena-connect")
+                .at("/spec/template/spec/containers/0");
+        Map<String, String> variables = new HashMap<>();
+        container.get("env").forEach(variable -> variables.put(variable.get("name").asText(), variable.path("value").asText()));
+        variables.putAll(Map.of("POD_INDEX", "1", "JBOSS_HOME", directory.toString(), "MILENA_DATA_DIR", directory.toString()));
+        Files.createFile(Files.createDirectories(directory.resolve("standalone/configuration")).resolve("standalone.xml"));
+        Path deployments = Files.createDirectories(directory.resolve("standalone/deployments"));
+        for (String archive : List.of("milena.ear", "milena-connect.war", "orders.war", "beans.jar")) {
+            Files.createFile(deployments.resolve(archive));
+        }
+        Files.writeString(deployments.resolve("driver.jar"), "META-INF/services/java.sql.Driver");
+        Path wildFly = Files.writeString(Files.createDirectories(directory.resolve("bin")).resolve("standalone.sh"),
+                "printf '%s\\n' \"$@\" | grep tx.node.id | tail -1; ls \"$JBOSS_HOME/base/deployments\"");
+        assertThat(wildFly.toFile().setExecutable(true)).isTrue();
+        String script = Files.readString(Commands.CHECKOUT.resolve("deploy/entrypoint.sh")).replace("/tmp/wildfly", "$JBOSS_HOME/base");
+
+        try (ExternalProcess shell = ExternalProcess.start(List.of("sh", "-c", script, "entrypoint.sh",
+                PodInputs.expand(container.at("/args/0").asText(), variables)), variables)) {
+            assertThat(shell.awaitSuccess(ExternalProcess.PATIENCE))
+                    .containsExactly("-Djboss.tx.node.id=milena-connect-1", "driver.jar", "milena-connect.war");
+        }
+    }
+
+    @Test
     void onOpenShiftNoPodNamesAUserOrAGroup() throws Exception {
         String values = "{zones: {enabled: true}, connect: {enabled: true}, sql: {enabled: true}}";
         assertThat(template(values).ok()).contains("fsGroup: 185").doesNotContain("runAsUser");
@@ -108,6 +162,14 @@ class ChartTest {
             external: {enabled: true, host: "kafka-{id}.example.com."}                      | Remove the dot
             external: {enabled: true, host: nodes.example.com, type: NodePort}              | range of node ports
             brokers: {config: {default.replication.factor: 5}}                              | larger than brokers.replicas
+            brokers: {javaOptions: -Xmx1g -Xmx6G}                                           | brokers.javaOptions,4Gi
+            brokers: {javaOptions: -Xms2g, resources: {limits: {memory: 2.1G}}}             | brokers.javaOptions,2.1G
+            sql: {enabled: true, javaOptions: "-XX:MaxHeapSize=4000000000"}                 | sql.javaOptions,3Gi
+            podLabels: {app.kubernetes.io/component: mine}                                  | Remove the label
+            brokers: {javaOptions: "-XX:MaxRAMPercentage=100"}                              | brokers.javaOptions
+            brokers: {extraVolumes: [{name: data}]}                                         | a volume named data
+            secretKeys: {password: a}                                                       | password
+            brokers: {acceptedDowntime: ["a&b"]}                                            | acceptedDowntime
             tieredStorage: {secret: s3}                                                     | Set tieredStorage.url
             """)
     void badValuesAreRefusedByName(String values, String causes) throws Exception {

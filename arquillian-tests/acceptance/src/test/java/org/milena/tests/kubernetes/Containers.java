@@ -61,6 +61,7 @@ final class Containers {
                 "--no-new-privs", "--inh-caps=-all", "--bounding-set=-all"));
         List<String> program = Commands.items(container.path("command")).map(word -> PodInputs.expand(word.asText(), variables)).toList();
         command.addAll(program.isEmpty() ? List.of(ENTRYPOINT) : program);
+        Commands.items(container.path("args")).forEach(word -> command.add(PodInputs.expand(word.asText(), variables)));
 
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear();

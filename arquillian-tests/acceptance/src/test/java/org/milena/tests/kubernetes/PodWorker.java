@@ -1,7 +1,11 @@
 package org.milena.tests.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.milena.testing.process.ExternalProcess;
@@ -90,10 +94,20 @@ final class PodWorker implements AutoCloseable {
         if (!spec.has(probe)) {
             return true;
         }
+        if (spec.get(probe).has("exec")) {
+            return hasFile(kubernetes, pod, Commands.items(spec.get(probe).at("/exec/command")).map(JsonNode::asText).toList());
+        }
         JsonNode request = spec.get(probe).required("httpGet");
         int port = Commands.named(spec.get("ports"), request.get("port").asText()).get("containerPort").asInt();
         String url = request.get("scheme").asText() + "://" + address(kubernetes, pod) + ":" + port + request.get("path").asText();
         return kubernetes.run("curl", "--silent", "--fail", "--insecure", "--max-time", "30", url).code() == 0;
+    }
+
+    /** The only command that a probe of the chart has is a test for a file in /tmp. */
+    private static boolean hasFile(ControlPlane kubernetes, JsonNode pod, List<String> command) {
+        assertThat(command).startsWith("test", "-e");
+        Path tmp = kubernetes.directory().resolve("volumes").resolve(pod.at("/metadata/uid").asText()).resolve("tmp");
+        return Files.exists(tmp.resolve(Path.of("/tmp").relativize(Path.of(command.get(2)))));
     }
 
     private static String address(ControlPlane kubernetes, JsonNode pod) {

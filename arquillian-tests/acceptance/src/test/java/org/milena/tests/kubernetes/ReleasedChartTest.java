@@ -18,7 +18,7 @@ class ReleasedChartTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     /** Shorter values occur in many objects by chance. */
     private static final int UNIQUE_LENGTH = 5;
-    /** The number of pods, and the fields of which Kubernetes refuses an update. */
+    /** The number of pods, and the fields of which Kubernetes refuses an update. A disruption budget's selector can change. */
     private static final List<String> FIXED_FIELDS = List.of("/spec/replicas", "/spec/selector", "/spec/serviceName", "/spec/podManagementPolicy",
             "/spec/volumeClaimTemplates", "/spec/clusterIP", "/roleRef");
 
@@ -50,7 +50,7 @@ class ReleasedChartTest {
 
     private void describe(String name, JsonNode object, Map<String, JsonNode> values) {
         today.offer(name);
-        FIXED_FIELDS.stream().filter(field -> !object.at(field).isMissingNode())
+        FIXED_FIELDS.stream().filter(field -> !object.at(field).isMissingNode() && !name.startsWith("PodDisruptionBudget/"))
                 .forEach(field -> today.offer(name + " " + field + " = " + object.at(field)));
         String rendered = object.toString();
         values.forEach((key, value) -> {

@@ -98,6 +98,50 @@ class RolloutTest {
     }
 
     @Test
+    void drainsAndRolloutsWaitWhileReadyBrokersMustNotStop() {
+        install();
+        awaitAllowedDisruptions(1);
+        brokers.objectToStops("failover: The database is down.\n");
+        kubelet.awaitLog(ROLLOUT, "No node with a broker is drained: milena-0 cannot be stopped now. failover: The database is down.");
+        awaitAllowedDisruptions(0);
+        assertThat(evict("milena-1").out()).contains("disruption budget", "429");
+
+        changeConfig();
+        kubelet.awaitLog(ROLLOUT, "Revision " + kubelet.revision() + ": milena-0 cannot be stopped now.");
+        assertThat(kubelet.takeStops()).isEmpty();
+
+        brokers.objectToStops("");
+        kubelet.awaitRollout();
+        assertThat(kubelet.takeStops()).containsExactly("milena-2", "milena-1", "milena-0");
+        awaitAllowedDisruptions(1);
+        evict("milena-1").ok();
+    }
+
+    @Test
+    void theReleasedChartIsUpgradedOnceItsBrokersReachTheDatabase(@TempDir Path released) {
+        Commands.run("sh", "-c", "git -C \"$0\" archive " + PREVIOUS_RELEASE + " deploy/helm deploy/monitoring | tar -x -C \"$1\"",
+                Commands.CHECKOUT.toString(), released.toString()).ok();
+        kubernetes.run("helm", "install", "milena", released + "/deploy/helm/milena", "--set", "image=milena:test,tls.enabled=false").ok();
+        brokers.runRelease05("{\"checks\":[{\"name\":\"metadata\",\"status\":\"UP\",\"data\":{\"warning\":\"Connection refused\"}}]}");
+        kubelet.awaitReady(BROKERS);
+        kubernetes.run("kubectl", "scale", "deployment/" + ROLLOUT, "--replicas=0", "--timeout=1m").ok();
+        kubernetes.run("kubectl", "wait", "--for=delete", "pods", "--selector=app.kubernetes.io/component=rollout", "--timeout=2m").ok();
+
+        kubernetes.run("helm", "upgrade", "milena", Commands.CHART, "--reuse-values", "--force-conflicts").ok();
+        kubelet.awaitLog(ROLLOUT, "The metadata database may be unavailable");
+        assertThat(kubelet.takeStops()).isEmpty();
+
+        brokers.runRelease05("{}");
+        kubelet.awaitRollout();
+        assertThat(kubelet.takeStops()).containsExactly("milena-2", "milena-1", "milena-0");
+    }
+
+    private void awaitAllowedDisruptions(int count) {
+        String path = "/apis/policy/v1/namespaces/" + kubelet.pod("milena-0").at("/metadata/namespace").asText() + "/poddisruptionbudgets/milena";
+        kubelet.await(count + " allowed disruptions", () -> kubernetes.get(path).at("/status/disruptionsAllowed").asInt() == count);
+    }
+
+    @Test
     void aRolloutWaitsForABrokerThatIsDownBeforeIt() {
         install();
         for (String down : BROKERS) {

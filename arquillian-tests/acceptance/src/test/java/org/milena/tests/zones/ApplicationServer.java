@@ -5,6 +5,7 @@ import static org.milena.tests.acceptance.cluster.Installation.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,12 @@ record ApplicationServer(Machine machine, Path shared) {
     private String fromManual(String page, String marker, String xaName) throws IOException {
         return Manual.block(page, marker, Map.of("10.0.0.", Machine.SUBNET, "/etc/milena", shared.toString(), "BUNDLE", bundle().toString(),
                 "LOST_NAME", xaName, APPLICATION, shared.resolve(APPLICATION).toString()));
+    }
+
+    /** A step of a rolling restart, which takes the latest bundle and these further configs. */
+    ExternalProcess restart(List<String> configs) throws IOException {
+        Files.write(base().resolve("milena.properties"), configs, StandardOpenOption.APPEND);
+        return launch("bin/milena stop --wait && bin/milena start --bundle " + bundle());
     }
 
     /** Repeats a start that fails, as a supervisor would. */

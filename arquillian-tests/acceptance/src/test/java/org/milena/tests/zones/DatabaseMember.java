@@ -57,6 +57,11 @@ record DatabaseMember(Machine machine, String name) {
         inBackground("setsid -f patroni patroni.yml >> patroni.log 2>&1");
     }
 
+    /** Kills Patroni and PostgreSQL in this machine's network namespace. Its etcd and its broker keep running. */
+    void kill() {
+        machine.shell("root", Map.of(), "pkill -KILL --ns $$ --nslist net -x 'patroni|postgres'");
+    }
+
     private void inBackground(String script) {
         machine.shell(SUPERUSER, Map.of("HOME", directory().toString()), "cd; exec < /dev/null; " + script);
     }

@@ -158,6 +158,11 @@ final class Load implements AutoCloseable {
         return writesOf(plainWriters).stream().map(Write::id).toList();
     }
 
+    /** The writes that a producer has given up. */
+    List<Exception> failedRecords() {
+        return plainWriters.stream().flatMap(writer -> writer.failures().stream()).toList();
+    }
+
     List<String> acknowledgedProbes() {
         return writesOf(probes).stream().map(Write::id).toList();
     }

@@ -19,6 +19,7 @@ final class Writer implements AutoCloseable {
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final List<Write> writes = new CopyOnWriteArrayList<>();
+    private final List<Exception> failures = new CopyOnWriteArrayList<>();
     /** Only the first of consecutive failures is printed. Confined to the thread. */
     private boolean isFailing;
 
@@ -37,6 +38,7 @@ final class Writer implements AutoCloseable {
         } catch (Exception e) {
             if (!isFailing && !thread.isShutdown()) {
                 ZoneCluster.log("A write of " + name + " has failed: " + e);
+                failures.add(e);
             }
             isFailing = true;
         }
@@ -44,6 +46,10 @@ final class Writer implements AutoCloseable {
 
     List<Write> writes() {
         return List.copyOf(writes);
+    }
+
+    List<Exception> failures() {
+        return List.copyOf(failures);
     }
 
     @Override

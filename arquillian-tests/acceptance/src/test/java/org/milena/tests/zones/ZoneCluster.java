@@ -66,6 +66,10 @@ final class ZoneCluster implements AutoCloseable {
         }
     }
 
+    Path directory() {
+        return directory;
+    }
+
     List<Zone> zones() {
         return zones;
     }

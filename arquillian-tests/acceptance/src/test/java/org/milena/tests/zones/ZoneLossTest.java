@@ -75,7 +75,8 @@ class ZoneLossTest {
                 scenario("cut-primary", () -> lose("cut", Role.PRIMARY, Machine::cutOff)),
                 scenario("kill-async", () -> lose("kill", Role.ASYNCHRONOUS_STANDBY, Machine::powerOff)),
                 scenario("kill-sync", () -> lose("kill", Role.SYNCHRONOUS_STANDBY, Machine::powerOff)),
-                scenario("kill-primary", () -> lose("kill", Role.PRIMARY, Machine::powerOff)))
+                scenario("kill-primary", () -> lose("kill", Role.PRIMARY, Machine::powerOff)),
+                scenario("rotate", this::rotateSecrets))
                 .filter(test -> selected == null || List.of(selected.split(",")).contains(test.getDisplayName()));
     }
 
@@ -122,6 +123,31 @@ class ZoneLossTest {
         }
         assertThat(without(load.acknowledgedProbes(), cluster.query("orders", "SELECT id FROM probes")))
                 .as("commits that PostgreSQL itself has lost; see Patroni's logs").isEmpty();
+        try (Topics topics = new Topics(cluster, cluster.zones())) {
+            assertRowsEqualRecords(topics);
+            List<String> records = topics.committedValues(Topics.PLAIN);
+            assertThat(records).doesNotHaveDuplicates();
+            assertThat(without(load.acknowledgedRecords(), records)).as("acknowledged records that are lost").isEmpty();
+        }
+    }
+
+    /** Three rolling restarts replace every secret. In each, the database fails over. */
+    private void rotateSecrets() throws Exception {
+        Rotation rotation = new Rotation(cluster);
+        rotation.begin(1); // The clients get both CAs.
+        Load load = new Load(cluster);
+        try (load) {
+            load.start(cluster.zoneOf(Role.ASYNCHRONOUS_STANDBY));
+            load.awaitProgress();
+            for (int round = 1; round <= Rotation.ROUNDS; round++) {
+                rotation.begin(round);
+                rotation.restartAll(round);
+                load.awaitProgress();
+                log("Round " + round + " is complete");
+            }
+            assertThat(load.failedRecords()).isEmpty();
+        }
+        rotation.assertOldSecretsAreRevoked();
         try (Topics topics = new Topics(cluster, cluster.zones())) {
             assertRowsEqualRecords(topics);
             List<String> records = topics.committedValues(Topics.PLAIN);

@@ -3,26 +3,23 @@ package org.milena.setup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
+import org.milena.common.http.HttpLimits;
+import org.milena.common.http.HttpRequest;
+import org.milena.common.http.HttpResponse;
+import org.milena.common.http.HttpSender;
+import org.milena.common.http.ServerTrust;
 
 /** The part of {@code bin/milena stop} that asks the server whether it can be stopped now. */
 public final class StopCheckCommand {
 
-    private static final int TIMEOUT_MS = 6_000;
+    private static final HttpLimits LIMITS = new HttpLimits(Duration.ofSeconds(6), Duration.ofSeconds(6), 1 << 20);
+    private static final int UNAVAILABLE = 503;
     private static final long POLL_MS = 2_000;
     private static final int MAX_UNANSWERED = 5;
     private static final String UNANSWERED = "";
@@ -39,31 +36,12 @@ public final class StopCheckCommand {
         }
     }
 
-    /** The request goes to this machine, and has no secret. It must also work when the certificate has expired. */
-    private static final class AnyCertificate implements X509TrustManager {
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType) {
-            throw new UnsupportedOperationException("This command is no server");
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) {
-            // See the class.
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
-    }
-
-    private final URI question;
+    private final String question;
     private final PrintWriter err;
 
     /** @param accepted topics, separated by commas */
     StopCheckCommand(String console, String accepted, PrintWriter err) {
-        this.question = URI.create(console + "health/stoppable?accept=" + URLEncoder.encode(accepted, UTF_8));
+        this.question = console + "health/stoppable?accept=" + URLEncoder.encode(accepted, UTF_8);
         this.err = err;
     }
 
@@ -116,38 +94,23 @@ public final class StopCheckCommand {
         objections.forEach(objection -> err.println("  " + objection.reason()));
     }
 
+    /** Any certificate is trusted, even an expired one, because the request stays on this machine and has no secret. */
     private List<Objection> ask() {
         try {
-            HttpURLConnection connection = open();
-            int status = connection.getResponseCode();
-            if (status == HttpURLConnection.HTTP_OK) {
+            HttpRequest request = new HttpRequest("GET", question).header("Accept", "text/plain").tls(ServerTrust.pinned(certificate -> true));
+            HttpResponse response = HttpSender.sendDirect(request, LIMITS);
+            if (response.isSuccess()) {
                 return List.of();
             }
-            try (InputStream body = connection.getErrorStream()) {
-                boolean isAnswer = status == HttpURLConnection.HTTP_UNAVAILABLE && body != null
-                        && String.valueOf(connection.getContentType()).startsWith("text/plain");
-                return isAnswer ? new String(body.readAllBytes(), UTF_8).lines().map(Objection::parse).toList() : unanswered("status " + status);
-            }
-        } catch (IOException | GeneralSecurityException e) {
+            boolean hasReasons = response.status() == UNAVAILABLE && String.valueOf(response.contentType()).startsWith("text/plain");
+            return hasReasons && !response.body().isBlank() ? response.body().lines().map(Objection::parse).toList()
+                    : unanswered("status " + response.status());
+        } catch (IOException e) {
             return unanswered(e.toString());
         }
     }
 
     private List<Objection> unanswered(String cause) {
         return List.of(new Objection(UNANSWERED, question + " gives no answer: " + cause));
-    }
-
-    private HttpURLConnection open() throws IOException, GeneralSecurityException {
-        HttpURLConnection connection = (HttpURLConnection) question.toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection https) {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AnyCertificate()}, null);
-            https.setSSLSocketFactory(context.getSocketFactory());
-            https.setHostnameVerifier((host, session) -> true);
-        }
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        connection.setRequestProperty("Accept", "text/plain");
-        return connection;
     }
 }

@@ -31,7 +31,7 @@ class StopCheckCommandTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/milena/health/stoppable", this::respond);
         server.start();
-        command = new StopCheckCommand("http://127.0.0.1:" + server.getAddress().getPort() + "/milena/", "", new PrintWriter(output));
+        command = new StopCheckCommand("http://0.0.0.0:" + server.getAddress().getPort() + "/milena/", "", new PrintWriter(output));
     }
 
     private void respond(HttpExchange exchange) throws IOException {

@@ -59,6 +59,7 @@ prepare_start() {
 # The scanner would fail a deployment after ten minutes, whatever its progress. A timeout that the operator has set stays.
 lift_scanner_timeout() {
     file=$server/configuration/standalone.xml
+    [ ! -L "$file" ] || file=$(readlink -f "$file")
     if [ -w "$file" ] && grep -q '<deployment-scanner ' "$file" && ! grep -q deployment-timeout= "$file"; then
         cp -p "$file" "$file.new"
         sed "s/<deployment-scanner /&deployment-timeout=\"$wildfly_timeout\" /" "$file" > "$file.new"

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.milena.broker.cluster.MemberStore;
 import org.milena.broker.cluster.SynchronousStandby;
@@ -16,7 +17,7 @@ import org.milena.persistence.DatabaseSettings;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
-import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.Driver;
 
 /** What a broker whose role has no privileges learns about PostgreSQL's synchronous standby. */
 @SecondTier
@@ -51,10 +52,9 @@ class StandbyStoreTest {
         }
     }
 
+    /** Another test's database may have deregistered the driver. */
     private static Connection connect(PostgreSql server) throws SQLException {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(server.url());
-        return source.getConnection(server.user(), "");
+        return new Driver().connect(server.url() + "?user=" + server.user(), new Properties());
     }
 
     private static void execute(Connection connection, String sql) throws SQLException {

@@ -50,8 +50,11 @@ class ReloadTest {
     }
 
     private List<String> warnings() {
-        return IntStream.range(0, logged.messages().size()).filter(i -> logged.levels().get(i) == Level.WARNING).mapToObj(logged.messages()::get)
-                .toList();
+        return messagesAt(Level.WARNING);
+    }
+
+    private List<String> messagesAt(Level level) {
+        return IntStream.range(0, logged.messages().size()).filter(i -> logged.levels().get(i) == level).mapToObj(logged.messages()::get).toList();
     }
 
     @Test
@@ -201,7 +204,7 @@ class ReloadTest {
     }
 
     @Test
-    void expiryIsAnnouncedOnceADay() throws Exception {
+    void expiryIsAnnouncedOnceADayAndThenAnErrorEveryHour() throws Exception {
         try (TlsServer server = new TlsServer()) {
             server.advance(Duration.ofDays(330));
             server.poll(1);
@@ -211,7 +214,10 @@ class ReloadTest {
             assertThat(warnings()).singleElement().asString().contains("of listener SSL expires at");
             server.advance(Duration.ofDays(30));
             server.poll(3);
-            assertThat(warnings()).hasSize(2).last().asString().contains("expired at");
+            assertThat(messagesAt(Level.SEVERE)).singleElement().asString().contains("expired at");
+            server.advance(Duration.ofHours(1));
+            server.poll(3);
+            assertThat(messagesAt(Level.SEVERE)).hasSize(2);
         }
     }
 }

@@ -20,6 +20,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.group.share.state.PendingRange;
@@ -173,9 +175,11 @@ class InFlightRecordsTest {
         assertThat(statistics().lockTimeouts()).isEqualTo(2);
     }
 
-    @Test
-    void lateRedeliveriesShrinkAndEndAtTheLimit() {
-        batchSize = 40;
+    /** As in Kafka, the portions do not depend on how the producer has batched the records. */
+    @ParameterizedTest
+    @ValueSource(ints = {40, 8, 1})
+    void lateRedeliveriesShrinkAndEndAtTheLimit(int recordsPerBatch) {
+        batchSize = recordsPerBatch;
         List<Integer> sizes = new ArrayList<>();
         for (int delivery = 1; delivery <= 5; delivery++) {
             sizes.add(acquire("a", 40, true).count());

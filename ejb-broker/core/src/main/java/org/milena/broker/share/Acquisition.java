@@ -21,6 +21,9 @@ public final class Acquisition {
     private boolean skipsBusyKeys;
     private boolean isOnTrial;
     private boolean takesExpired;
+    /** The earlier deliveries of each record if this is a portion of late redeliveries, and otherwise 0. */
+    private int portionDeliveryCount;
+    private long portionSize = Integer.MAX_VALUE;
 
     /** @param exact whether {@code maxRecords} applies even inside a batch (KIP-1206); otherwise it is rounded up to a whole batch */
     public Acquisition(Fetcher fetcher, int maxRecords, boolean exact) {
@@ -108,12 +111,21 @@ public final class Acquisition {
 
     /** How many more offsets of the current batch may be acquired. */
     long room() {
-        return stopped ? 0 : exact ? maxRecords - count : Integer.MAX_VALUE;
+        return stopped ? 0 : (exact ? Math.min(maxRecords, portionSize) : portionSize) - count;
     }
 
     /** Whether no further batch is wanted. */
     boolean isComplete() {
-        return stopped || count >= maxRecords && !looksAhead();
+        return stopped || count >= Math.min(maxRecords, portionSize) && !looksAhead();
+    }
+
+    int portionDeliveryCount() {
+        return portionDeliveryCount;
+    }
+
+    void limitToPortion(int deliveryCount, long size) {
+        portionDeliveryCount = deliveryCount;
+        portionSize = size;
     }
 
     void stop() {

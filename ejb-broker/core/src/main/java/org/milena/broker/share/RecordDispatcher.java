@@ -322,8 +322,8 @@ final class RecordDispatcher {
             } else {
                 last = Math.min(batchLast, run == null ? runs.endOfGap(offset) : run.last);
                 long wanted = Math.min(last - offset + 1, acquisition.room());
-                long size = run == null ? newRecords(acquisition, wanted)
-                        : run.state == AVAILABLE ? redeliveries(acquisition, run.deliveryCount, wanted, batchSize) : 0;
+                long size = run == null ? newRecords(acquisition, wanted) : run.state != AVAILABLE ? 0
+                        : redeliveries(acquisition, run.deliveryCount, wanted, Math.max(batchSize, run.firstDeliverySize));
                 if (size > 0) {
                     lock(run == null ? runs.add(offset, offset + size - 1) : runs.carve(offset, offset + size - 1).get(0), acquisition, false, nowMs);
                 }
@@ -385,7 +385,7 @@ final class RecordDispatcher {
         if (records.mode.readsRecords()) {
             return 0;
         }
-        if (wanted > freeLocks() && acquisition.count() > 0 && !acquisition.isExact()) {
+        if (acquisition.portionDeliveryCount() > 0 || wanted > freeLocks() && acquisition.count() > 0 && !acquisition.isExact()) {
             acquisition.stop();
             return 0;
         }
@@ -394,19 +394,21 @@ final class RecordDispatcher {
 
     /**
      * As in Kafka, late redeliveries come in ever smaller portions and the last one alone. A record that crashes its consumer then does not take its
-     * neighbours to the delivery limit.
+     * neighbours to the delivery limit. A portion may span batches, and has only records with the same delivery count.
+     *
+     * @param wholeSize what is halved: the number of records in their first delivery, or at least in their batch
      */
-    private long redeliveries(Acquisition acquisition, int deliveryCount, long wanted, long batchSize) {
+    private long redeliveries(Acquisition acquisition, int deliveryCount, long wanted, long wholeSize) {
         int limit = config.deliveryCountLimit();
         int threshold = Math.max(2, (limit + 1) / 2);
-        if (deliveryCount < threshold) {
-            return wanted;
+        boolean isLate = deliveryCount >= threshold;
+        if (isLate && acquisition.count() == 0) {
+            acquisition.limitToPortion(deliveryCount, deliveryCount >= limit - 1 ? 1 : Math.max(1, wholeSize >> (deliveryCount - threshold + 1)));
         }
-        acquisition.stop();
-        if (acquisition.count() > 0) {
-            return 0;
+        if (acquisition.portionDeliveryCount() != (isLate ? deliveryCount : 0)) {
+            acquisition.stop();
         }
-        return deliveryCount >= limit - 1 ? 1 : Math.max(1, Math.min(wanted, batchSize >> (deliveryCount - threshold + 1)));
+        return Math.min(wanted, acquisition.room());
     }
 
     private void lock(Run run, Acquisition acquisition, boolean follows, long nowMs) {
@@ -422,6 +424,9 @@ final class RecordDispatcher {
         if (acquisition.fetcher().follows()) {
             records.followed.acquired(run);
         }
-        runs.mergeAcquired(run);
+        Run merged = runs.mergeAcquired(run);
+        if (merged.deliveryCount == 1) {
+            merged.firstDeliverySize = merged.size();
+        }
     }
 }

@@ -11,6 +11,8 @@ final class Run {
     long last;
     RecordState state;
     int deliveryCount;
+    /** How many consecutive records had their first delivery together with these. 0 if that is not known. */
+    long firstDeliverySize;
     /** The member that holds or last held the lock; null if that was at an earlier leader. */
     String member;
     /** On the monotonic clock: the end of the lock. */
@@ -50,6 +52,7 @@ final class Run {
     /** Shortens this run, and returns the part from {@code offset} on. */
     Run splitAt(long offset) {
         Run tail = new Run(offset, last, state, deliveryCount);
+        tail.firstDeliverySize = firstDeliverySize;
         tail.member = member;
         tail.deadlineMs = deadlineMs;
         tail.failure = failure;

@@ -186,13 +186,18 @@ final class RunMap {
         }
     }
 
-    /** Joins a newly acquired run to its predecessor if both belong to one acquisition, so that small batches do not need a run each. */
-    void mergeAcquired(Run run) {
+    /**
+     * Joins a newly acquired run to its predecessor if both belong to one acquisition, so that small batches do not need a run each.
+     * Returns the run that has its records now.
+     */
+    Run mergeAcquired(Run run) {
         Run before = at(run.first - 1);
         if (before != null && before.isHeldBy(run.member) && before.deadlineMs == run.deadlineMs && before.deliveryCount == run.deliveryCount
                 && !before.awaitsDeadLetter && before.follows == run.follows) {
             join(before, run);
+            return before;
         }
+        return run;
     }
 
     private void mergeFinished(Run finished) {

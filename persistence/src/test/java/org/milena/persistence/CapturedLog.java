@@ -9,20 +9,20 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /** The formatted messages of a logger and its children, with their exceptions, from a level upwards. */
-final class CapturedLog extends Handler implements AutoCloseable {
+public final class CapturedLog extends Handler implements AutoCloseable {
 
     private final Logger logger;
     private final Level before;
     private final List<String> messages = new CopyOnWriteArrayList<>();
 
-    CapturedLog(String name, Level level) {
+    public CapturedLog(String name, Level level) {
         logger = Logger.getLogger(name);
         before = logger.getLevel();
         logger.setLevel(level);
         logger.addHandler(this);
     }
 
-    List<String> messages() {
+    public List<String> messages() {
         return messages;
     }
 

@@ -231,7 +231,7 @@ final class CommitHistory {
                 report(database, missing, missing.contains(oldest));
                 missing.forEach(commit -> commits.compareAndSet(commit.slot(), commit, null));
             } else {
-                noteRestart(database, unchecked.get(unchecked.size() - 1));
+                noteRestart(database, "the commits up to " + Instant.ofEpochMilli(unchecked.get(unchecked.size() - 1).timeMs()));
             }
             save();
         }
@@ -254,10 +254,9 @@ final class CommitHistory {
     }
 
     /** Only the operator knows whether it was a restore. A copy can look like a database that has restarted, if others have written to it. */
-    private static void noteRestart(Database database, Commit latest) {
-        LOG.log(Level.WARNING, database.name() + " has restarted or moved, and shows no loss of the commits up to "
-                + Instant.ofEpochMilli(latest.timeMs()) + ". If it was restored from a backup, that is unknown: check whether the rows of the records"
-                + " since that backup exist");
+    static void noteRestart(Database database, String commits) {
+        LOG.log(Level.WARNING, database.name() + " has restarted or moved, and shows " + commits + ". If it was restored from a backup, the"
+                + " outcome is unknown: check whether the rows of the records since that backup exist");
     }
 
     private void report(Database database, List<Commit> missing, boolean includesOldest) {

@@ -117,6 +117,9 @@ final class Completion {
             session.awaitReplication();
         }
         if (status == Status.COMMITTED) {
+            if (!id.server().equals(session.server().id())) {
+                CommitHistory.noteRestart(database, "the commit of XA branch " + Xa.text(xid) + ", which got no response");
+            }
             database.history().committed(database, xid, session.adopt(id));
         }
         return status;

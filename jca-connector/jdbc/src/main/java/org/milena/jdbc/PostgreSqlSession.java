@@ -420,7 +420,10 @@ final class PostgreSqlSession implements Session {
             return Status.LOST;
         }
         boolean isNextTimeline = Long.parseLong(server.timeline(), 16) == Long.parseLong(id.place().timeline(), 16) + 1;
-        return isNextTimeline && logStart().isFork() ? status : Status.UNKNOWN;
+        if (isNextTimeline && logStart().isFork()) {
+            return status;
+        }
+        return isReassigned(id.witness()) ? Status.LOST : Status.UNKNOWN;
     }
 
     /** The log's start proves nothing after a start that the guard has missed, because a restored copy may have assigned the id again in it. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.persistence.CapturedLog;
 import org.milena.persistence.testing.PostgreSql;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
@@ -218,6 +220,40 @@ class LostCommitTest {
 
         assertThat(statusIn(primary, lost)).isEqualTo(Session.Status.COMMITTED);
         assertThat(statusIn(standby, lost)).isEqualTo(Session.Status.UNKNOWN);
+    }
+
+    /** A copy that has crashed unseen looks like the original after a crash. So the guard never confirms a commit without saying that. */
+    @Test
+    @LongRun
+    void aSnapshotThatHasCrashedUnseenIsNamedAsUnknown() throws Exception {
+        Path signal = Path.of(sql(standby, "SHOW data_directory"), "standby.signal");
+        awaitReplay();
+        standby.stop();
+        try (Orders orders = connect(); CapturedLog log = new CapturedLog(CommitHistory.class.getName(), Level.WARNING)) {
+            orders.prepare();
+            primary.stopAtOnce();
+            Files.delete(signal);
+            standby.restart();
+            assignIdsAgain();
+            standby.stopAtOnce();
+            standby.restart();
+            orders.commit();
+            assertThat(log.messages()).anyMatch(message -> message.contains(Xa.text(orders.xid)) && message.contains("outcome is unknown"));
+        }
+    }
+
+    /** Its configuration promises that a failover loses nothing, but this was no failover. */
+    @Test
+    @LongRun
+    void aRestoreToAPointInTimeIsReportedDespiteSynchronousReplication() throws Exception {
+        awaitReplay();
+        standby.stop();
+        awaitNoteOf(commitOne());
+        failOverToStoppedStandby();
+        assignIdsAgain();
+        standby.restart();
+        Orders.requireStandby(standby, "*");
+        assertThat(reportsOfNextProcess(standby)).singleElement().asString().contains("may lack 1 transaction(s)");
     }
 
     private static Session.TransactionId commitIn(Session session) throws SQLException, XAException {

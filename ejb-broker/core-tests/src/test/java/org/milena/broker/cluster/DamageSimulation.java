@@ -27,7 +27,7 @@ import org.milena.broker.metadata.MetadataStore.TopicRow;
 final class DamageSimulation {
 
     /** What goes wrong in a round. */
-    private enum Round { WHILE_RUNNING, WHILE_STOPPED, WHILE_KILLED, POWER_CUT, EVERY_REPLICA, CLOCK }
+    private enum Round { WHILE_RUNNING, WHILE_STOPPED, WHILE_KILLED, POWER_CUT, EVERY_REPLICA, BEFORE_CATCH_UP, CLOCK }
 
     private static final int ROUNDS = 2;
     private static final long SCRUB_INTERVAL_MS = 4_000;
@@ -123,6 +123,7 @@ final class DamageSimulation {
                 damageAndStart(node);
             }
             case EVERY_REPLICA -> damageEveryReplica();
+            case BEFORE_CATCH_UP -> forgeWhileBehind(node);
             case CLOCK -> {
                 node.clockOffsetMs = TimeUnit.DAYS.toMillis(random.nextBoolean() ? 8 : -8);
                 idle(1_000); // Until its next heartbeat, it does not know.
@@ -136,8 +137,19 @@ final class DamageSimulation {
         switch (random.nextInt(4)) {
             case 0 -> damage.flipEpoch(node, topics.get(random.nextInt(topics.size())).partition.toString());
             case 1 -> damage.forgeBatch(node, events.partition.toString());
+            case 2 -> damage.forgeBatchInAnySegment(node, events.partition.toString());
             default -> { }
         }
+    }
+
+    /** The leader has a wrong batch that passes its CRC, and a follower has yet to copy it. */
+    private void forgeWhileBehind(SimNode follower) {
+        stop(follower);
+        work(10 + random.nextInt(20));
+        idle(2 * STEP_MS);
+        cluster.nodes.stream().filter(node -> node.running() && node.replicas.led(events.partition.topic(), 0) != null)
+                .forEach(leader -> damage.forgeBatchInAnySegment(leader, events.partition.toString()));
+        follower.start();
     }
 
     private void disturbNetwork() {

@@ -9,10 +9,11 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
 
-/** A block that holds another valid batch passes every CRC. It must not get a new checksum from an upload or a compaction. */
+/** A block that holds another valid batch passes every CRC. It must not get a new checksum from an upload, a compaction or a follower. */
 class ForgedBatchTest {
 
     private static final Map<String, String> COMPACTED = Map.of("remote.storage.enable", "false", "cleanup.policy", "compact",
@@ -78,6 +79,40 @@ class ForgedBatchTest {
         assertThat(topic.cluster().node(1).compact()).isFalse();
         topic.advance(30_000);
         assertThat(topic.logs()).hasSize(3).allMatch(log -> timestampIn(log) == timestamp);
+    }
+
+    private void writeWithoutBroker3() {
+        topic = SimTieredTopic.on(3, Map.of("remote.storage.enable", "false"));
+        topic.awaitServing();
+        topic.cluster().node(3).kill();
+        topic.advance(60_000);
+        timestamp = topic.cluster().world.millis();
+        topic.write(new SimpleRecord(timestamp, Utils.utf8("key"), Utils.utf8("value")));
+    }
+
+    @Test
+    void aFollowerThatCatchesUpDoesNotCopyIt() {
+        writeWithoutBroker3();
+        forge();
+        topic.cluster().node(3).start();
+        topic.advance(60_000);
+        assertThat(topic.logs()).hasSize(3).allMatch(log -> timestampIn(log) == timestamp);
+    }
+
+    @Test
+    void aFollowerThatCatchesUpWaitsForTheComparison() {
+        writeWithoutBroker3();
+        topic.cluster().nodes.subList(0, 2).forEach(SimNode::kill);
+        topic.cluster().nodes.subList(0, 2).forEach(SimNode::start);
+        topic.advance(30_000);
+        LogIntegrity leader = LogIntegrity.of(topic.log()).orElseThrow();
+        leader.setComparedBelow(0); // As if the comparison had not reached this log yet.
+        topic.cluster().node(3).start();
+        topic.advance(30_000);
+        assertThat(topic.log(3).logEndOffset()).isZero();
+
+        leader.setComparedBelow(1);
+        topic.await("the copy", () -> topic.log(3).logEndOffset() == 1);
     }
 
     @Test

@@ -38,6 +38,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.backup.format.BackupSizes;
 import org.milena.broker.backup.format.Copy;
 import org.milena.broker.backup.format.PointHeader;
@@ -120,6 +121,25 @@ class RecoveryPointScenariosTest {
         cluster.bucket.recover();
         cluster.bucket.release();
         assertThat(new SimTopics(restore(awaitPoint())).read(TOPIC)).hasSize(300);
+    }
+
+    /** After a crash, only the other replicas can show it. Otherwise the segment's checksum does. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValidBatchThatWasNotWrittenReachesNoPoint(boolean crashes) {
+        start();
+        topics.create(TOPIC, 1, 2, 3);
+        awaitPoint();
+        long timestamp = cluster.world.millis();
+        write("key", "value");
+        if (crashes) {
+            cluster.nodes.forEach(SimNode::kill);
+        }
+        new SimDiskDamage(cluster).forgeBatch(cluster.node(1), PARTITION.toString());
+        cluster.nodes.stream().filter(node -> !node.running()).forEach(SimNode::start);
+
+        PartitionLog restored = new SimTopics(restore(awaitPoint())).leader(TOPIC).log();
+        assertThat(SimPeers.copy(restored.read(0, 1 << 20, 1, true)).records()).singleElement().matches(each -> each.timestamp() == timestamp);
     }
 
     @Test

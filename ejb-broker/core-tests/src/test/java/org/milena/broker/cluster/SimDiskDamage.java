@@ -57,22 +57,37 @@ final class SimDiskDamage {
 
     /** Flips a bit of a leader epoch. No CRC covers it, and a random position hardly ever hits it. */
     void flipEpoch(SimNode node, String log) {
-        changeBatch(node, log, "flipped epochs", batch -> batch.putInt(EPOCH_POSITION,
+        changeBatch(node, lastSegment(node, log), "flipped epochs", batch -> batch.putInt(EPOCH_POSITION,
                 batch.getInt(EPOCH_POSITION) ^ 1 << random.nextInt(random.nextBoolean() ? 2 : Integer.SIZE)));
     }
 
     /** Replaces a batch by another valid one, as a misplaced block does that comes from a log with the same layout. */
     void forgeBatch(SimNode node, String log) {
-        changeBatch(node, log, "forged batches", batch -> {
+        forgeBatch(node, lastSegment(node, log));
+    }
+
+    void forgeBatchInAnySegment(SimNode node, String log) {
+        List<Path> segments = segments(node, log);
+        forgeBatch(node, segments.isEmpty() ? null : any(segments));
+    }
+
+    private static List<Path> segments(SimNode node, String log) {
+        return node.disk().files().stream().filter(each -> each.toString().matches(".*/" + log + "/\\d+\\.log")).sorted().toList();
+    }
+
+    private static Path lastSegment(SimNode node, String log) {
+        return segments(node, log).stream().max(Path::compareTo).orElse(null);
+    }
+
+    private void forgeBatch(SimNode node, Path segment) {
+        changeBatch(node, segment, "forged batches", batch -> {
             batch.putLong(BASE_TIMESTAMP_POSITION, batch.getLong(BASE_TIMESTAMP_POSITION) - 1);
             batch.putInt(DefaultRecordBatch.CRC_OFFSET, (int) Crc32C.compute(batch, ATTRIBUTES_POSITION, batch.limit() - ATTRIBUTES_POSITION));
         });
     }
 
-    /** Changes one batch in the last segment of a log. */
-    private void changeBatch(SimNode node, String log, String kind, Consumer<ByteBuffer> change) {
-        Path file = node.disk().files().stream().filter(each -> each.toString().matches(".*/" + log + "/\\d+\\.log")).max(Path::compareTo)
-                .orElse(null);
+    /** Changes one batch of a segment, if there is one. */
+    private void changeBatch(SimNode node, Path file, String kind, Consumer<ByteBuffer> change) {
         byte[] bytes = file == null ? new byte[0] : node.disk().content(file);
         ByteBuffer batches = ByteBuffer.wrap(bytes);
         List<ByteBuffer> whole = new ArrayList<>();

@@ -167,7 +167,7 @@ final class PartitionCopier {
         }
         LogRead read = log.read(offset, runBytes, cut.highWatermark(), true);
         try {
-            read.verify();
+            read.verifyForCopy();
             return read;
         } catch (RuntimeException e) {
             read.release();

@@ -266,6 +266,15 @@ public final class LogIntegrity {
         }
     }
 
+    PrefixChecksums.Prefix whole(LogSegment segment) {
+        return log.whole(segment);
+    }
+
+    /** A follower waits for the segment's {@link PrefixChecksums}. */
+    void scrubSoon(LogSegment segment) {
+        log.directory().scrub().orElseThrow().request(log, segment);
+    }
+
     /** Checks the segments in which a reader has met damage. */
     void checkSuspects() {
         for (LogSegment segment : log.segments()) {

@@ -41,6 +41,19 @@ public interface LogRead extends org.apache.kafka.common.record.internal.BaseRec
     default void verify(int position, int length, long offset) {
     }
 
+    /**
+     * As {@link #verify()}, and compares the batches with the segment's checksum, which shows a valid batch that is not the written one. Must be
+     * called before a copy gets a checksum of its own. It may read the whole segment.
+     */
+    default void verifyForCopy() {
+        verify();
+    }
+
+    /** Whether {@link #verifyForCopy} has little to read besides this range. If not, the scrub reads the segment soon, and then it has. */
+    default boolean prepareCopy() {
+        return true;
+    }
+
     /** Whether the records are old enough to come from the disk, rather than from the page cache that they were written to. No I/O. */
     default boolean isCold() {
         return false;

@@ -24,6 +24,7 @@ final class LogSegment {
     private final IndexTable offsets;
     private final IndexTable times;
     private final AbortedTransactions aborted;
+    private final PrefixChecksums prefixes = new PrefixChecksums();
     private volatile int size;
     /** {@link #UNKNOWN} until the time index of a closed segment has been asked. */
     private volatile long maxTimestamp = -1;
@@ -129,6 +130,10 @@ final class LogSegment {
 
     long checksum() {
         return checksum;
+    }
+
+    PrefixChecksums prefixes() {
+        return prefixes;
     }
 
     void setChecksum(long batches) {
@@ -317,6 +322,7 @@ final class LogSegment {
         int bytes = BatchHeader.size(batch, at);
         long lastOffset = BatchHeader.lastOffset(batch, at);
         long timestamp = BatchHeader.largestRecordTimestamp(batch, at);
+        prefixes.add(position, checksum);
         if (position == 0) {
             checksum = 0;
         }

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -18,9 +20,9 @@ import org.milena.broker.time.BrokerClock;
 /**
  * Reads all logs of one directory again and again, to find damage that no reader has met. A <em>pass</em> visits the logs in the order of their
  * names. Its position is stored in the directory, so that a broker which restarts often still reaches every segment. Segments in which a reader has
- * met damage come first, and are not throttled.
+ * met damage come first, and are not throttled. Those that a follower waits for come next.
  *
- * <p>One thread calls {@link #step} about once a second. Any thread may call {@link #ageMs} and {@link #overdueMs}.
+ * <p>One thread calls {@link #step} about once a second. Any thread may call {@link #ageMs}, {@link #overdueMs} and {@link #request}.
  */
 public final class Scrub {
 
@@ -29,6 +31,8 @@ public final class Scrub {
     private static final System.Logger LOG = System.getLogger(Scrub.class.getName());
 
     private static final long MIN_BYTES_PER_SECOND = 4 << 20;
+    /** For requested segments. It bounds the delay of the thread's other work. */
+    private static final long REQUESTED_BYTES_PER_STEP = 256 << 20;
     /** What opening a segment and its indexes counts as, so that thousands of small logs are throttled too. */
     private static final long BYTES_PER_SEGMENT = 32 << 10;
     /** A small directory is not read more often than this. */
@@ -41,10 +45,17 @@ public final class Scrub {
     /** The beginnings of the last complete pass and of the current one, and the log and the offset that the current one has reached. */
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\S*) (\\d{1,18})\n");
 
+    private record Request(SegmentedLog log, LogSegment segment) {
+    }
+
     private final FileLogDirectory directory;
     private final Supplier<List<SegmentedLog>> logs;
     private final BrokerClock clock;
     private final Deque<SegmentedLog> pending = new ArrayDeque<>();
+    /** In the order of their arrival. Guarded by itself. */
+    private final Set<Request> requests = new LinkedHashSet<>();
+    /** The scrub of the first request; null before it has begun. */
+    private SegmentScrub requested;
     /** The scrub of the first pending log's current segment; null between segments. */
     private SegmentScrub current;
     private long nextOffset;
@@ -87,13 +98,48 @@ public final class Scrub {
             if (directory.files().takeSuspicion()) {
                 sortedLogs().forEach(log -> log.integrity().checkSuspects());
             }
+            serveRequests();
             if (intervalMs > 0 && ++steps >= STEPS_BEFORE_FIRST_PASS) {
                 continuePass(intervalMs);
             }
         } catch (KafkaStorageException e) { // The directory has logged that it is full or offline, or the log was deleted.
             directory.files().suspect();
             current = null;
+            finishRequest();
             LOG.log(Level.DEBUG, "The scrub of {0} pauses: {1}", directory.path(), e.getMessage());
+        }
+    }
+
+    /** Has a segment read out of turn, also if the scrub is off. The caller repeats this for as long as it waits. */
+    void request(SegmentedLog log, LogSegment segment) {
+        synchronized (requests) {
+            requests.add(new Request(log, segment));
+        }
+    }
+
+    private void serveRequests() {
+        long budget = REQUESTED_BYTES_PER_STEP;
+        for (Request first = firstRequest(); first != null && budget > 0; first = firstRequest()) {
+            if (requested == null) {
+                requested = first.log().integrity().scrub(first.segment());
+            }
+            budget -= first.log().integrity().advance(requested, budget) + BYTES_PER_SEGMENT;
+            if (requested.isDone()) {
+                finishRequest();
+            }
+        }
+    }
+
+    private Request firstRequest() {
+        synchronized (requests) {
+            return requests.stream().findFirst().orElse(null);
+        }
+    }
+
+    private void finishRequest() {
+        requested = null;
+        synchronized (requests) {
+            requests.remove(firstRequest());
         }
     }
 

@@ -6,12 +6,16 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import org.apache.kafka.common.network.TransferableChannel;
 import org.apache.kafka.common.record.internal.RecordsSend;
+import org.milena.broker.log.PrefixChecksums.Prefix;
 
 /** A {@link LogRead} over a part of one segment file. The file is acquired at construction, so it can't vanish before it is sent. */
 final class SegmentRead implements LogRead {
 
     /** How much of the file is read again after a failed send: what Linux's sendfile reads in one step. */
     private static final int PROBE_BYTES = 64 * 1024;
+
+    /** A segment's beginning of this size is checked for a copy without the scrub. */
+    private static final int QUICK_CHECK_BYTES = 1 << 20;
 
     private final LogIntegrity integrity;
     private final LogSegment segment;
@@ -159,18 +163,61 @@ final class SegmentRead implements LogRead {
         if (bytes == 0) {
             return;
         }
-        ensureHeld();
         SegmentCheck.Rules rules = integrity.rules(segment);
-        int end = from + position + bytes;
+        scan(new SegmentScanner(handle::read, 0, position == 0 ? startOffset : offset, rules.isDense(), rules), from + position, bytes);
+    }
+
+    /** Returns what the batches add to the segment's checksum. */
+    private long scan(SegmentScanner scanner, int start, int bytes) {
+        ensureHeld();
+        long[] checksum = {0};
         try {
-            SegmentScanner scanner = new SegmentScanner(handle::read, 0, position == 0 ? startOffset : offset, rules.isDense(), rules);
-            int sound = scanner.scan(from + position, end, (batch, at, batchPosition, size) -> { });
-            if (sound < end) {
+            int sound = scanner.scan(start, start + bytes, (batch, at, position, size) -> checksum[0] += SegmentChecksums.ofBatch(batch, at));
+            if (sound < start + bytes) {
                 throw file.damaged(sound, scanner.damage());
             }
         } catch (IOException e) {
-            throw file.unreadable(from + position, e);
+            throw file.unreadable(start, e);
         }
+        return checksum[0];
+    }
+
+    @Override
+    public void verifyForCopy() {
+        if (!isComparable()) {
+            verify();
+            return;
+        }
+        int end = from + length;
+        Prefix start = segment.prefixes().startFor(from);
+        Prefix stop = start.size() >= end ? start : prefixWithRange();
+        verify(0, Math.max(0, Math.min(start.size(), end) - from), startOffset);
+        SegmentScanner scanner = new SegmentScanner(handle::read, 0, segment.baseOffset(), false, integrity.rules(segment));
+        if (start.checksum() + scan(scanner, start.size(), stop.size() - start.size()) != stop.checksum()) {
+            segment.prefixes().clear(); // They may come from a recovery that has read the wrong batch.
+            throw file.damaged(start.size(), "its batches are valid, but not those that were written");
+        }
+        segment.prefixes().noteCopy(end, stop);
+    }
+
+    /** The sound batches of a damaged segment must remain available, because other replicas may need them for their own repair. */
+    private boolean isComparable() {
+        return length > 0 && segment.checksum() != SegmentChecksums.UNKNOWN && segment.damage().isEmpty();
+    }
+
+    private Prefix prefixWithRange() {
+        Prefix known = segment.prefixes().ceiling(from + length);
+        return known != null ? known : integrity.whole(segment);
+    }
+
+    @Override
+    public boolean prepareCopy() {
+        if (!isComparable() || segment.prefixes().isComplete() || segment.prefixes().startFor(from).size() > 0
+                || prefixWithRange().size() - length <= QUICK_CHECK_BYTES) {
+            return true;
+        }
+        integrity.scrubSoon(segment);
+        return false;
     }
 
     @Override

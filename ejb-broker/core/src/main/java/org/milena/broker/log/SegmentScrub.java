@@ -33,6 +33,7 @@ final class SegmentScrub {
     private final Set<Long> openProducers = new HashSet<>();
     /** The offsets of the markers that the transaction index must list. */
     private final List<Long> abortMarkers = new ArrayList<>();
+    private final PrefixChecksums prefixes = new PrefixChecksums();
     private boolean isDone;
 
     /** The log's locks are held. */
@@ -90,6 +91,7 @@ final class SegmentScrub {
 
     private void onSoundBatch(ByteBuffer buffer, int at, int position, int bytes) {
         long lastOffset = BatchHeader.lastOffset(buffer, at);
+        prefixes.add(position + bytes, check.checksum());
         if (isClosed) {
             derived.index(buffer, at, position, log.config().indexIntervalBytes());
         }
@@ -114,6 +116,7 @@ final class SegmentScrub {
         }
         log.integrity().record(segment, damage);
         if (damage.isEmpty()) { // else the next check does it, after the repair
+            segment.prefixes().complete(prefixes);
             checkTransactionIndex();
         }
         return null;

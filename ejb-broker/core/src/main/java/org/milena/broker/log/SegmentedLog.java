@@ -734,6 +734,13 @@ final class SegmentedLog implements PartitionLog {
         }
     }
 
+    /** The size and the checksum of a segment, at one moment. */
+    PrefixChecksums.Prefix whole(LogSegment segment) {
+        synchronized (lock) {
+            return new PrefixChecksums.Prefix(segment.size(), segment.checksum());
+        }
+    }
+
     /** Work that excludes all changes but appends. */
     <T, E extends Exception> T maintain(Exclusive<T, E> work) throws E {
         synchronized (maintenance) {

@@ -119,7 +119,7 @@ final class PartitionReader {
         }
         long lastStable = partition.lastStableOffset();
         long highWatermark = partition.highWatermark();
-        long bound = follower != null ? log.logEndOffset() : readCommitted ? lastStable : highWatermark;
+        long bound = follower != null ? followerBound(log, offset, highWatermark) : readCommitted ? lastStable : highWatermark;
         if (offset < log.logStartOffset() || offset > log.logEndOffset()) {
             if (follower != null) { // which goes on where this log begins
                 return new PartitionResult(Errors.OFFSET_OUT_OF_RANGE, null, highWatermark, lastStable, log.logStartOffset(), null, null);
@@ -144,13 +144,24 @@ final class PartitionReader {
         LogRead read = log.read(offset, maxBytes, bound, minOneBatch);
         try {
             if (follower != null && read.sizeInBytes() > 0 && (led.isRepeatedFetch(follower, offset) || read.isCold() || offset < highWatermark)) {
-                read.verify(); // A follower checks the CRCs, but cannot know the offsets and leader epochs.
+                if (!read.prepareCopy()) {
+                    read.release();
+                    return result(partition, null, null, null, lastStable, highWatermark);
+                }
+                read.verifyForCopy(); // A follower checks the CRCs, but cannot know the offsets, the leader epochs and the segment's checksum.
             }
             return result(partition, read, readCommitted ? log.abortedTransactions(offset, read, bound) : null, null, lastStable, highWatermark);
         } catch (RuntimeException e) {
             read.release();
             throw e;
         }
+    }
+
+    /** A follower that lacks committed records would confirm whatever it has copied, so it waits for the comparison with one that has them. */
+    private static long followerBound(PartitionLog log, long offset, long highWatermark) {
+        LogIntegrity integrity = offset < highWatermark ? LogIntegrity.of(log).orElse(null) : null;
+        boolean waits = integrity != null && integrity.awaitsComparison(offset, highWatermark) && integrity.isSound();
+        return waits ? Math.min(integrity.confirmedEnd(), highWatermark) : log.logEndOffset();
     }
 
     /** Returns null if the follower is to fetch records. The producer snapshot counts towards the size of the response, as they would. */

@@ -24,6 +24,8 @@ public final class JmsHeaders {
     /** Identifies the sender's connection, for noLocal. */
     public static final String CONNECTION = "JMS_MilenaConnection";
 
+    /** The group id of the only subscription for which the record exists. It has no effect on a queue. */
+    public static final String ONLY_GROUP = "JMS_MilenaOnlyGroup";
     /** The property that is the record's key. */
     public static final String GROUP_ID = "JMSXGroupID";
     /** The property that a delivery sets. It is never stored. */

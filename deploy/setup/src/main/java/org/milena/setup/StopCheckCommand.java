@@ -55,7 +55,7 @@ public final class StopCheckCommand {
         }
     }
 
-    /** Whoever stops a standalone broker knows what that means. */
+    /** A standalone broker gets no warning, because each of its stops interrupts clients. */
     void warn() {
         List<Objection> objections = ask().stream().filter(objection -> !objection.check().equals(STANDALONE)).toList();
         if (!objections.isEmpty()) {

@@ -188,12 +188,16 @@ final class Migrations {
         if (plan.completed()) {
             return Optional::empty;
         }
-        var copied = connectors.copiedOffsets(plan);
-        return () -> {
-            try (Cluster source = Cluster.source(plan.source()); Cluster target = target()) {
-                return Optional.of(Progress.measure(plan, source, target, copied));
-            }
-        };
+        try {
+            var copied = connectors.copiedOffsets(plan);
+            return () -> {
+                try (Cluster source = Cluster.source(plan.source()); Cluster target = target()) {
+                    return Optional.of(Progress.measure(plan, source, target, copied));
+                }
+            };
+        } catch (MigrationException e) { // It concerns only this migration, whose own page shows the cause.
+            return Optional::empty;
+        }
     }
 
     Status status(Plan plan) {

@@ -92,7 +92,11 @@ final class SimDiskDamage {
         ByteBuffer batches = ByteBuffer.wrap(bytes);
         List<ByteBuffer> whole = new ArrayList<>();
         for (int at = 0; at + DefaultRecordBatch.RECORD_BATCH_OVERHEAD <= bytes.length; at += EPOCH_POSITION + batches.getInt(at + Long.BYTES)) {
-            whole.add(batches.slice(at, EPOCH_POSITION + batches.getInt(at + Long.BYTES)));
+            int length = batches.getInt(at + Long.BYTES);
+            if (length < DefaultRecordBatch.RECORD_BATCH_OVERHEAD - EPOCH_POSITION || length > bytes.length - at - EPOCH_POSITION) {
+                break; // Damage among deleted records is not repaired.
+            }
+            whole.add(batches.slice(at, EPOCH_POSITION + length));
         }
         if (!whole.isEmpty()) {
             ByteBuffer batch = any(whole);

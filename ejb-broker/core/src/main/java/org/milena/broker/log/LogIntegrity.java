@@ -50,6 +50,8 @@ public final class LogIntegrity {
     private volatile boolean hasHadDamage;
     private volatile boolean isUnrepairable;
     private volatile long keptSearchedAt = -1;
+    /** The base offset of the segment for which the log has been suspect once. Guarded by the maintenance lock. */
+    private long unverifiableSegment = -1;
     /** The log end offsets at the last two checkpoints. */
     private volatile long coldBelow;
     private long nextColdBelow;
@@ -324,6 +326,7 @@ public final class LogIntegrity {
 
     /** Stores the result of a segment's check. The maintenance lock is held. */
     void record(LogSegment segment, List<DamagedRange> found) throws IOException {
+        suspectIfUnverifiable(segment, found);
         List<DamagedRange> before = segment.damage();
         if (found.equals(before)) {
             return;
@@ -340,6 +343,16 @@ public final class LogIntegrity {
             closeIfActive(segment);
         }
         log.manifest().updateIfPossible();
+    }
+
+    /** No replica can supply deleted records, and without them the segment's checksum cannot vouch for its other batches. */
+    private void suspectIfUnverifiable(LogSegment segment, List<DamagedRange> found) {
+        long start = log.logStartOffset();
+        boolean isUnverifiable = !found.isEmpty() && found.get(0).endOffset() <= start && start < rules(segment).endOffset();
+        if (isUnverifiable && unverifiableSegment != segment.baseOffset() && isSound()) {
+            unverifiableSegment = segment.baseOffset();
+            suspect(segment + " is damaged among its deleted records, so its checksum cannot vouch for the others");
+        }
     }
 
     private void report(LogSegment segment, DamagedRange range) {

@@ -365,9 +365,14 @@ public final class Failover {
         // If every member may lack records, all of them are kept: there is no better candidate.
         List<Integer> completeReplicas = members.stream().allMatch(isIncomplete) ? members : members.stream().filter(isIncomplete.negate()).toList();
         List<Integer> isr = partition.isr().stream().filter(completeReplicas::contains).toList();
-        List<Integer> availableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
+        List<Integer> ableIsr = ableToReplicate(isr.stream().filter(member -> isAvailable(member, key)).toList(), key);
         Comparator<Integer> byFitness = Comparator.<Integer, Boolean>comparing(member -> lacksTieredStorage(member, topic))
                 .thenComparing(member -> isDiskFull(member, key)).thenComparing(member -> isDamaged(member, key));
+        // An eligible replica has all committed records, but can never rejoin an ISR that is damaged after them.
+        boolean yieldsToEligible = ableIsr.stream().allMatch(member -> isDamaged(member, key)) && completeReplicas.stream()
+                .filter(member -> reports.containsKey(member) && isAvailable(member, key) && !cannotReplicate(member, key))
+                .anyMatch(sound -> ableIsr.stream().allMatch(member -> byFitness.compare(sound, member) < 0));
+        List<Integer> availableIsr = yieldsToEligible ? List.of() : ableIsr;
         boolean hasFitter = availableIsr.stream().filter(reports::containsKey).anyMatch(member -> byFitness.compare(member, partition.leader()) < 0);
         if (availableIsr.contains(partition.leader()) && partition.leader() != uncleanBroker && isLeading(partition, key) && !hasFitter) {
             return changes.change(topic, partition, partition.leader(), partition.leaderEpoch(), partition.replicas(),

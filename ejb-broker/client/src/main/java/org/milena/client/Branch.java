@@ -27,6 +27,10 @@ public final class Branch implements BatchOwner {
 
         /** @param committed false also if the outcome is unknown */
         void ended(boolean committed);
+
+        /** Follows {@link #ended} if a caller has asked for the rollback, and may make it wait for the effects. */
+        default void awaitRollback() {
+        }
     }
 
     private static final System.Logger LOG = System.getLogger(Branch.class.getName());
@@ -241,8 +245,8 @@ public final class Branch implements BatchOwner {
         return watchers != null && !watchers.isEmpty();
     }
 
-    /** Only the first call counts. */
-    void tellWatchers(boolean committed) {
+    /** Returns those that it has told. Only the first call counts. */
+    List<Watcher> tellWatchers(boolean committed) {
         List<Watcher> told;
         synchronized (this) {
             ended = true;
@@ -252,6 +256,7 @@ public final class Branch implements BatchOwner {
         for (Watcher watcher : told) {
             watcher.ended(committed);
         }
+        return told;
     }
 
     /** The branch can only be rolled back from here on. */

@@ -245,11 +245,11 @@ public final class ResourceManager {
         entry.branch.cut();
         BranchName sent = entry.branch.name();
         if (sent == null) {
-            entry.branch.tellWatchers(false);
+            entry.branch.tellWatchers(false).forEach(Branch.Watcher::awaitRollback);
             return;
         }
         BranchRequests.Result result = requests(cluster).ask(BranchAction.ROLLBACK, sent, BranchContents.NONE);
-        entry.branch.tellWatchers(false);
+        entry.branch.tellWatchers(false).forEach(Branch.Watcher::awaitRollback);
         int code = result.code();
         if (code == XAResource.XA_OK) {
             entry.branch.release();

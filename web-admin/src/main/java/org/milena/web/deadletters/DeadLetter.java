@@ -34,6 +34,9 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
     private static final int MAX_CAUSE_LENGTH = 200;
     /** Where a message begins to quote the record. */
     private static final Pattern DETAILS = Pattern.compile("[:\"'`(\\n]|\\.$");
+    private static final Pattern SUBSCRIPTION = Pattern.compile("[^:]+:jms-(durable|shared)(:[^:]+)?");
+    /** Addresses a record to one JMS subscription. */
+    private static final String ONLY_GROUP = "JMS_MilenaOnlyGroup";
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /** Why the console cannot replay a dead letter. */
@@ -108,6 +111,11 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
         return tooLarge ? Obstacle.TOO_LARGE : null;
     }
 
+    /** Whether a group, which may be null, is that of a JMS subscription. No other subscription gets its replays. */
+    static boolean isSubscription(String group) {
+        return group != null && SUBSCRIPTION.matcher(group).matches();
+    }
+
     /** Whether only the beginning of the key or value was read. */
     boolean truncated() {
         return Content.ofKey(record).isTruncated() || Content.ofValue(record).isTruncated();
@@ -127,7 +135,10 @@ public record DeadLetter(int partition, StoredRecord record, DeadLetterFormat fo
      */
     NewRecord toReplayRecord(int partitions) {
         List<Header> headers = new ArrayList<>(record.headers());
-        headers.removeIf(format::owns);
+        headers.removeIf(header -> format.owns(header) || header.name().equals(ONLY_GROUP));
+        if (format == DeadLetterFormat.CONNECTOR && isSubscription(consumer)) {
+            headers.add(new Header(ONLY_GROUP, consumer.getBytes(StandardCharsets.UTF_8)));
+        }
         String time = adapterHeader(DeadLetterHeaders.TIMESTAMP);
         if (time != null) {
             headers.add(new Header(DeadLetterHeaders.TIMESTAMP, time.getBytes(StandardCharsets.UTF_8)));

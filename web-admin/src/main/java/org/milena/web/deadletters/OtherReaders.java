@@ -37,8 +37,13 @@ public record OtherReaders(boolean alone, String sentence) {
     }
 
     private static OtherReaders of(TopicOverview topic, Set<String> failedGroups, boolean limited) {
-        List<String> others = topic.readers().stream().map(Reader::group).filter(group -> !failedGroups.contains(group)).sorted().toList();
+        boolean sparesSubscriptions = failedGroups.stream().allMatch(DeadLetter::isSubscription);
+        List<String> others = topic.readers().stream().map(Reader::group)
+                .filter(group -> !failedGroups.contains(group) && !(sparesSubscriptions && DeadLetter.isSubscription(group))).sorted().toList();
         int unlisted = topic.readerCount() - topic.readers().size();
+        if (others.isEmpty() && unlisted == 0 && sparesSubscriptions && !limited) {
+            return new OtherReaders(true, Texts.of(TEXTS, "replay.subscription", topic.name()));
+        }
         if (others.isEmpty() && unlisted == 0) {
             return new OtherReaders(true, Texts.of(TEXTS, limited ? "replay.alone.limited" : "replay.alone", topic.name()));
         }

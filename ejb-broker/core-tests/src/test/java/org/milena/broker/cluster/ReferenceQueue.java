@@ -35,7 +35,8 @@ final class ReferenceQueue {
     static final int DEFAULT_PRIORITY = 4;
 
     /** The group's configs. */
-    record Rules(boolean delayed, boolean ordered, long backoffMs, long maxBackoffMs, long lockMs, int deliveryLimit, boolean hasDeadLetters) {
+    record Rules(boolean delayed, boolean ordered, long backoffMs, long maxBackoffMs, long lockMs, int deliveryLimit, boolean hasDeadLetters,
+                 boolean passesDelayed) {
 
         long backoffAfter(int deliveries) {
             return Math.max(backoffMs, Math.min(maxBackoffMs, backoffMs << deliveries - 1));
@@ -101,6 +102,7 @@ final class ReferenceQueue {
 
     private final Rules rules;
     private final NavigableMap<Long, Fate> records = new TreeMap<>();
+    private final Set<String> keysWithPassable = new HashSet<>();
     private final Map<String, Long> sessionOpenedAt = new HashMap<>();
 
     /** @param jobs in the order of their offsets */
@@ -108,10 +110,19 @@ final class ReferenceQueue {
         this.rules = rules;
         Map<String, Fate> lastOfKey = new HashMap<>();
         for (Job job : jobs) {
-            Fate fate = new Fate(job, rules.ordered && job.key != null ? lastOfKey.get(job.key) : null);
+            Fate fate = new Fate(job, rules.ordered && job.key != null && !isPassable(job) ? lastOfKey.get(job.key) : null);
             records.put(job.offset, fate);
-            lastOfKey.put(job.key, fate);
+            if (isPassable(job)) {
+                keysWithPassable.add(job.key);
+            } else {
+                lastOfKey.put(job.key, fate);
+            }
         }
+    }
+
+    /** Its place in its key depends on when a leader reads it, so the model does not order it. */
+    private boolean isPassable(Job job) {
+        return rules.passesDelayed && rules.ordered && rules.delayed && job.key != null && job.dueMs != 0;
     }
 
     /** Checks a delivery. An offset without a job is a marker or an aborted record, which members skip. */
@@ -192,7 +203,8 @@ final class ReferenceQueue {
         }
         for (Fate other : records.headMap(visibleEnd).values()) {
             boolean isUntouched = other.highestCount == 0 && !other.mayBeRejected && !other.mayBeExpedited;
-            boolean isReady = other.previousOfKey == null && dueMs(other) == 0 && delivery.selector.test(other.job.colour);
+            boolean isReady = other.previousOfKey == null && !keysWithPassable.contains(other.job.key) && dueMs(other) == 0
+                    && delivery.selector.test(other.job.colour);
             PRIORITY.check(other.job.priority <= chosen.job.priority || !isUntouched || !isReady || rules.ordered && followsAborted.test(other.job),
                     () -> chosen.job + " is delivered to " + delivery.member + " before " + other.job);
         }
@@ -345,11 +357,14 @@ final class ReferenceQueue {
             boolean waits = dueMs(fate) > nowMs && !fate.isExpedited || !isWanted.test(fate.job.colour) || blockedKeys.contains(fate.job.key);
             if (waits && fate.finishedAt == NEVER) {
                 waiting.add(fate.job.offset);
-                if (rules.ordered && fate.job.key != null) {
+                boolean isPassed = isPassable(fate.job) && dueMs(fate) > nowMs && !fate.mayBeExpedited;
+                if (rules.ordered && fate.job.key != null && !isPassed) {
                     blockedKeys.add(fate.job.key);
                 }
             }
         }
+        records.values().stream().filter(fate -> isPassable(fate.job) && fate.finishedAt == NEVER && blockedKeys.contains(fate.job.key))
+                .forEach(fate -> waiting.add(fate.job.offset));
         return waiting;
     }
 

@@ -17,7 +17,7 @@ import org.milena.broker.cluster.ReferenceQueue.Rules;
 /** Tests that each check of the {@link ReferenceQueue} can fail, and that it allows the nearest correct history. */
 class ReferenceQueueTest {
 
-    private static final Rules RULES = new Rules(true, true, 100, 150, 1_000, 3, true);
+    private static final Rules RULES = new Rules(true, true, 100, 150, 1_000, 3, true, false);
 
     private ReferenceQueue queue = new ReferenceQueue(RULES, List.of(new Job(0, "a", "red", 0), new Job(1, "a", "red", 0),
             new Job(2, "b", "red", 5_000), new Job(3, "b", "red", 0), new Job(4, null, "blue", 0), new Job(5, null, "red", NEVER)));

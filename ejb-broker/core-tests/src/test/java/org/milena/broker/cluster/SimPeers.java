@@ -8,9 +8,11 @@ import java.util.function.Function;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.milena.broker.log.LogRead;
 import org.milena.protocol.PrivateApiKey;
@@ -30,7 +32,12 @@ record SimPeers(int from, SimThreads process, PeerListener listener, SimCluster 
     @Override
     public CompletableFuture<ApiMessage> send(int broker, ApiKeys api, short version, ApiMessage request) {
         cluster.requestObserver.accept(request);
-        return send(broker, to -> to.serve(from, api, version, request).thenApply(SimPeers::withCopiedRecords));
+        return send(broker, to -> to.serve(from, api, version, received(request, api, version)).thenApply(SimPeers::withCopiedRecords));
+    }
+
+    /** An append changes the offsets in its buffer, which a duplicate of the request must not see. */
+    private static ApiMessage received(ApiMessage request, ApiKeys api, short version) {
+        return api == ApiKeys.PRODUCE ? new ProduceRequestData(MessageUtil.toByteBufferAccessor(request, version), version) : request;
     }
 
     @Override

@@ -26,7 +26,7 @@ record SimQueueOptions(Rules rules, boolean readCommitted, boolean passing, bool
         boolean isPlain = !hasBursts && random.nextInt(6) == 0;
         Rules rules = new Rules(hasBursts || !isPlain && random.nextInt(3) > 0, !isPlain && random.nextInt(3) > 0,
                 isPlain || random.nextBoolean() ? 0 : 50 + random.nextInt(700), random.nextInt(2_000), LOCK_MS, DELIVERY_LIMIT,
-                random.nextInt(3) > 0);
+                random.nextInt(3) > 0, random.nextInt(3) == 0);
         boolean isSmall = random.nextInt(3) == 0;
         int maxWaiting = !isSmall && random.nextInt(6) > 0 ? 2_000_000 : hasBursts ? 600 + random.nextInt(600) : random.nextInt(12);
         int maxLocks = !isSmall && random.nextInt(6) > 0 ? 2_000 : hasBursts ? 100 : 3 + random.nextInt(8);
@@ -50,6 +50,7 @@ record SimQueueOptions(Rules rules, boolean readCommitted, boolean passing, bool
         config.put(ShareKeys.PARTITION_MAX_RECORD_LOCKS, String.valueOf(maxLocks));
         config.put(QueueOptions.DELAYED_DELIVERY, String.valueOf(rules.delayed()));
         config.put(QueueOptions.KEY_ORDER, String.valueOf(rules.ordered()));
+        config.put(QueueOptions.PASS_DELAYED, String.valueOf(rules.passesDelayed()));
         config.put(QueueOptions.PASS_OPEN_TRANSACTIONS, String.valueOf(passing));
         config.put(QueueOptions.PRIORITY, String.valueOf(prioritized));
         config.put(QueueOptions.BACKOFF_MS, String.valueOf(rules.backoffMs()));

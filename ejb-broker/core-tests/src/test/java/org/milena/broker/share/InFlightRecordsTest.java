@@ -40,7 +40,7 @@ class InFlightRecordsTest {
 
     private static ShareGroupConfig config(int deliveries, int locks, String deadLetterTopic) {
         return new ShareGroupConfig(null, false, true, LOCK_MS, deliveries, locks, deadLetterTopic,
-                new QueueOptions(false, false, false, false, 0, 0, 1_000));
+                new QueueOptions(false, false, false, false, 0, 0, 1_000, false, null));
     }
 
     private static ShareState state(long start, List<StateRange> ranges, List<PendingRange> pending) {

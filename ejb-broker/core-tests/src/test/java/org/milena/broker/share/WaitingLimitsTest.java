@@ -39,7 +39,8 @@ class WaitingLimitsTest {
     private void load(boolean delayed, boolean ordered, int maxWaiting, PendingRange... pending) {
         List<StateRange> ranges = StateRange.union(stored).stream().filter(range -> range.firstOffset() >= storedStart).toList();
         records = new InFlightRecords(new ShareState(1, 0, storedStart, ranges, List.of(pending)),
-                new ShareGroupConfig(null, false, true, 1_000, 5, LOCKS, "dead", new QueueOptions(delayed, ordered, false, false, 0, 0, maxWaiting)),
+                new ShareGroupConfig(null, false, true, 1_000, 5, LOCKS, "dead",
+                        new QueueOptions(delayed, ordered, false, false, 0, 0, maxWaiting, false, null)),
                 () -> now);
         recordsRead = 0;
     }

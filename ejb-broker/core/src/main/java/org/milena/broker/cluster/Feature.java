@@ -54,7 +54,9 @@ public enum Feature {
     /** The topic config {@code milena.cleanup.held}. */
     CLEANUP_HOLD(7),
     /** The dynamic broker config {@code group.consumer.assignment.interval.ms}. */
-    DYNAMIC_ASSIGNMENT_INTERVAL(7);
+    DYNAMIC_ASSIGNMENT_INTERVAL(7),
+    /** The group config {@code milena.share.key.order.pass.delayed.enable}. */
+    PASSING_DELAYED_RECORDS(7);
 
     private final int level;
 

@@ -5,6 +5,7 @@ import static org.milena.common.config.ConfigKey.Unit.COUNT;
 import static org.milena.common.config.ConfigKey.Unit.MILLISECONDS;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.milena.broker.cluster.Feature;
@@ -13,23 +14,27 @@ import org.milena.common.config.ConfigKey.Scope;
 import org.milena.common.config.ConfigKeys;
 import org.milena.protocol.DeliveryTime;
 import org.milena.protocol.jms.JmsHeaders;
+import org.milena.protocol.jms.SubscriptionDefinition;
 
 /**
  * The configs of a share group that Kafka does not have. With them, records wait at the partition's leader without a lock.
  *
- * @param delayed     whether the header {@value DeliveryTime#HEADER} applies
- * @param ordered     whether a record waits until the earlier ones of its key are finished
- * @param passing     whether records are delivered past undecided transactions; false unless the group is {@code read_committed}
- * @param prioritized whether a higher priority overtakes
- * @param backoffMs   the pause after the first failed delivery; 0 for none
- * @param maxWaiting  the number of a partition's records that may wait without a lock
+ * @param delayed       whether the header {@value DeliveryTime#HEADER} applies
+ * @param ordered       whether a record waits until the earlier ones of its key are finished
+ * @param passing       whether records are delivered past undecided transactions; false unless the group is {@code read_committed}
+ * @param prioritized   whether a higher priority overtakes
+ * @param backoffMs     the pause after the first failed delivery; 0 for none
+ * @param maxWaiting    the number of a partition's records that may wait without a lock
+ * @param passesDelayed whether a record holds up its key only from its delivery time on
+ * @param subscription  what the group receives if it is a JMS subscription; otherwise null
  */
 public record QueueOptions(boolean delayed, boolean ordered, boolean passing, boolean prioritized, long backoffMs, long maxBackoffMs,
-                           int maxWaiting) {
+                           int maxWaiting, boolean passesDelayed, SubscriptionDefinition subscription) {
 
     public static final String PREFIX = "milena.share.";
     public static final String DELAYED_DELIVERY = PREFIX + "delayed.delivery.enable";
     public static final String KEY_ORDER = PREFIX + "key.order.enable";
+    public static final String PASS_DELAYED = PREFIX + "key.order.pass.delayed.enable";
     public static final String PASS_OPEN_TRANSACTIONS = PREFIX + "pass.open.transactions.enable";
     public static final String PRIORITY = PREFIX + "priority.enable";
     public static final String BACKOFF_MS = PREFIX + "redelivery.backoff.ms";
@@ -41,10 +46,11 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, bo
     public static final String MAX_WAITING_BYTES = PREFIX + "waiting.max.bytes";
 
     /** @param values returns the parsed value of a group key */
-    static QueueOptions of(Function<String, Object> values, boolean readCommitted) {
+    static QueueOptions of(Function<String, Object> values, boolean readCommitted, SubscriptionDefinition subscription) {
         return new QueueOptions((Boolean) values.apply(DELAYED_DELIVERY), (Boolean) values.apply(KEY_ORDER),
                 readCommitted && (Boolean) values.apply(PASS_OPEN_TRANSACTIONS), (Boolean) values.apply(PRIORITY),
-                (Integer) values.apply(BACKOFF_MS), (Integer) values.apply(MAX_BACKOFF_MS), (Integer) values.apply(MAX_WAITING_RECORDS));
+                (Integer) values.apply(BACKOFF_MS), (Integer) values.apply(MAX_BACKOFF_MS), (Integer) values.apply(MAX_WAITING_RECORDS),
+                (Boolean) values.apply(DELAYED_DELIVERY) && (Boolean) values.apply(PASS_DELAYED), subscription);
     }
 
     /** @param overrides a group's own configs; null if it has none */
@@ -59,7 +65,8 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, bo
 
     /** Whether both admit records in the same way. */
     public boolean admitsLike(QueueOptions other) {
-        return delayed == other.delayed && ordered == other.ordered && passing == other.passing && prioritized == other.prioritized;
+        return delayed == other.delayed && ordered == other.ordered && passing == other.passing && prioritized == other.prioritized
+                && passesDelayed == other.passesDelayed && Objects.equals(subscription, other.subscription);
     }
 
     /** The pause after so many failed deliveries. The maximum limits the doubling, and does not shorten the first pause. */
@@ -79,6 +86,9 @@ public record QueueOptions(boolean delayed, boolean ordered, boolean passing, bo
                 .add("Whether a share group delivers a record only from the time in its header " + DeliveryTime.HEADER + " on.");
         keys.key(KEY_ORDER, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a share group delivers a record only when all earlier records with its key in its partition are finished.");
+        keys.key(PASS_DELAYED, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.PASSING_DELAYED_RECORDS.level())
+                .add("Whether the later records of a key pass one whose delivery time has not come, which then takes its turn behind them. It is set "
+                        + "for a new JMS queue.");
         keys.key(PASS_OPEN_TRANSACTIONS, Type.BOOLEAN, "false", Scope.GROUP).sinceLevel(Feature.QUEUE_OPTIONS.level())
                 .add("Whether a read_committed share group delivers the records behind an open transaction, after about a second. The records of "
                         + "the transaction wait without a lock until it ends.");

@@ -5,6 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.milena.common.config.ConfigKey;
+import org.milena.protocol.jms.SubscriptionDefinition;
 
 /**
  * The configs that govern the delivery of one share group's records: the group's own, or else the broker's defaults. A stored value outside the
@@ -57,7 +58,7 @@ public record ShareGroupConfig(AutoOffsetReset autoOffsetReset, boolean readComm
                 readCommitted, (Boolean) value(overrides, ShareKeys.RENEW_ACKNOWLEDGE_ENABLE),
                 bounded(broker, overrides, ShareKeys.RECORD_LOCK_DURATION_MS), bounded(broker, overrides, ShareKeys.DELIVERY_COUNT_LIMIT),
                 bounded(broker, overrides, ShareKeys.PARTITION_MAX_RECORD_LOCKS), deadLetterTopic.isEmpty() ? null : deadLetterTopic,
-                QueueOptions.of(name -> value(overrides, name), readCommitted));
+                QueueOptions.of(name -> value(overrides, name), readCommitted, SubscriptionDefinition.of(overrides)));
     }
 
     /** @param overrides the group's own configs */

@@ -26,6 +26,10 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
  */
 public final class Queues {
 
+    /** They would change the order of an existing queue. */
+    private static final Map<String, Feature> OPTIONS_OF_NEW_QUEUES = Map.of(QueueOptions.PRIORITY, Feature.PRIORITY_AND_EXPIRY,
+            QueueOptions.PASS_DELAYED, Feature.PASSING_DELAYED_RECORDS);
+
     private final JmsEnvironment environment;
     private final DestinationTopics topics;
     private final ClientDefaults defaults;
@@ -88,9 +92,11 @@ public final class Queues {
             values.remove(ShareKeys.DEAD_LETTER_TOPIC);
         }
         boolean isNew = !current.containsKey(JmsKeys.QUEUE_TOPIC_ID);
-        if (isNew && !current.containsKey(QueueOptions.PRIORITY) && environment.topics().features().isFinal(Feature.PRIORITY_AND_EXPIRY)) {
-            values.put(QueueOptions.PRIORITY, "true");
-        }
+        OPTIONS_OF_NEW_QUEUES.forEach((option, feature) -> {
+            if (isNew && !current.containsKey(option) && environment.topics().features().isFinal(feature)) {
+                values.put(option, "true");
+            }
+        });
         return values;
     }
 

@@ -28,7 +28,7 @@ record BacklogScanner(SharePartition share) {
         }
         try (BatchRecords records = new BatchRecords(batch.copy())) {
             return InspectedRecords.read(records, share.partition().topicId(), share.partition().topicPartition().partition(), first,
-                    batch.lastOffset(), null, timeIsUp);
+                    batch.lastOffset(), InspectedRecords.Criteria.NONE, timeIsUp);
         } catch (InvalidRecordException | CorruptRecordException e) {
             return new InspectedRecords(first, batch.lastOffset());
         }

@@ -26,6 +26,7 @@ import org.milena.protocol.DeliveryTime;
 import org.milena.protocol.KeyHash;
 import org.milena.protocol.jms.JmsFields;
 import org.milena.protocol.jms.JmsHeaders;
+import org.milena.protocol.jms.SubscriptionId;
 import org.milena.protocol.selector.SelectorInput;
 
 /**
@@ -40,6 +41,9 @@ final class BatchRecords implements AutoCloseable {
     private static final byte[] PRIORITY = JmsHeaders.PRIORITY.getBytes(StandardCharsets.UTF_8);
     private static final byte[] EXPIRATION = JmsHeaders.EXPIRATION.getBytes(StandardCharsets.UTF_8);
     private static final byte[] DEAD_LETTER = JmsHeaders.DEAD_LETTER_TIMESTAMP.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] ONLY_GROUP = JmsHeaders.ONLY_GROUP.getBytes(StandardCharsets.UTF_8);
+    /** A longer value is no group id. */
+    private static final int MAX_GROUP_BYTES = 4 * SubscriptionId.MAX_GROUP_ID_LENGTH;
     /** A longer value is no priority and no expiration time. */
     private static final int MAX_NUMBER_BYTES = 64;
 
@@ -56,6 +60,7 @@ final class BatchRecords implements AutoCloseable {
     private long dueMs;
     private byte[] priority;
     private byte[] expiration;
+    private byte[] onlyGroup;
     private boolean isDeadLetter;
     private List<Header> headers;
     /** As much of the key as a selector needs. Null if the headers were not wanted. */
@@ -91,6 +96,7 @@ final class BatchRecords implements AutoCloseable {
         dueMs = 0;
         priority = null;
         expiration = null;
+        onlyGroup = null;
         isDeadLetter = false;
         headers = allHeaders ? new ArrayList<>() : null;
         if (stream == null) {
@@ -107,10 +113,12 @@ final class BatchRecords implements AutoCloseable {
             boolean isTime = Arrays.equals(name, DELIVERY_TIME);
             boolean isPriority = Arrays.equals(name, PRIORITY);
             boolean isExpiration = Arrays.equals(name, EXPIRATION);
+            boolean isOnlyGroup = Arrays.equals(name, ONLY_GROUP);
             int valueLength = ByteUtils.readVarint(stream);
             room -= Math.max(0, valueLength);
             boolean isNeeded = isTime ? valueLength <= DeliveryTime.MAX_BYTES : (isPriority || isExpiration) && valueLength <= MAX_NUMBER_BYTES;
-            byte[] value = bytes(valueLength, isNeeded || allHeaders && room >= 0);
+            byte[] value = bytes(valueLength, isNeeded || isOnlyGroup && valueLength <= MAX_GROUP_BYTES || allHeaders && room >= 0);
+            onlyGroup = isOnlyGroup ? value : onlyGroup;
             priority = isPriority ? value : priority;
             expiration = isExpiration ? value : expiration;
             isDeadLetter |= valueLength >= 0 && Arrays.equals(name, DEAD_LETTER);
@@ -127,7 +135,7 @@ final class BatchRecords implements AutoCloseable {
 
     private static boolean mayDecideDelivery(int nameLength) {
         return nameLength == DELIVERY_TIME.length || nameLength == PRIORITY.length || nameLength == EXPIRATION.length
-                || nameLength == DEAD_LETTER.length;
+                || nameLength == DEAD_LETTER.length || nameLength == ONLY_GROUP.length;
     }
 
     private void readKey(int length, InputStream in) throws IOException {
@@ -188,6 +196,11 @@ final class BatchRecords implements AutoCloseable {
     /** 0 if the record does not expire, or its header is malformed. */
     long expirationMs() {
         return isDeadLetter ? 0 : Objects.requireNonNullElse(JmsFields.expiration(expiration, null), 0L);
+    }
+
+    /** See {@link JmsHeaders#ONLY_GROUP}. Null if the record has none. */
+    byte[] onlyGroup() {
+        return onlyGroup;
     }
 
     /** Null if the headers were not wanted, or are too large. */

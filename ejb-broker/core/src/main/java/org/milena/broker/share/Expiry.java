@@ -22,8 +22,8 @@ final class Expiry {
     /** Records take locks while they are moved, so an expiry topic that refuses them must not get all. */
     private static final int LOCKS_PER_MOVED_RECORD = 4;
 
-    /** What becomes of an expired record. MOVE_IF_REPORTED is for a group whose consumers decide which records are meant for it. */
-    enum Action { DISCARD, MOVE, MOVE_IF_REPORTED, LEAVE_TO_CONSUMERS }
+    /** What becomes of an expired record. */
+    enum Action { DISCARD, MOVE, LEAVE_TO_CONSUMERS }
 
     /** @param topic the destination's expiry topic, or null */
     record Policy(Action action, String topic) {
@@ -130,7 +130,7 @@ final class Expiry {
         return switch (current.action()) {
             case DISCARD -> !records.changes.areMany();
             case MOVE -> records.runs.count(RecordState.ARCHIVING) < Math.max(1, maxLocks / LOCKS_PER_MOVED_RECORD);
-            case MOVE_IF_REPORTED, LEAVE_TO_CONSUMERS -> false;
+            case LEAVE_TO_CONSUMERS -> false;
         };
     }
 

@@ -7,7 +7,6 @@ import org.milena.broker.config.JmsKeys;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.metadata.MetadataImage;
 import org.milena.broker.time.Timer;
-import org.milena.protocol.jms.SubscriptionDefinition;
 
 /** The current config of one share group, parsed again only after a change. Thread-safe. */
 public final class GroupConfigCache {
@@ -24,7 +23,6 @@ public final class GroupConfigCache {
         this.groupId = groupId;
     }
 
-    /** The broker moves a subscription's expired records only if all are meant for it, because its consumers apply its selector. */
     Expiry.Policy expiryPolicy(String topic) {
         MetadataImage image = environment.metadata().get();
         Map<String, String> configs = image.groupConfigs().getOrDefault(groupId, Map.of());
@@ -35,11 +33,8 @@ public final class GroupConfigCache {
         if (target == null) {
             return new Expiry.Policy(Expiry.Action.DISCARD, null);
         }
-        boolean isFiltered = !configs.getOrDefault(SubscriptionDefinition.SELECTOR, "").isBlank()
-                || Boolean.parseBoolean(configs.getOrDefault(SubscriptionDefinition.NO_LOCAL, "").trim());
         boolean isPermitted = target.equals(configs.getOrDefault(JmsKeys.PERMITTED_EXPIRY_TOPIC, "").trim());
-        Expiry.Action move = isFiltered ? Expiry.Action.MOVE_IF_REPORTED : Expiry.Action.MOVE;
-        return new Expiry.Policy(isPermitted ? move : Expiry.Action.LEAVE_TO_CONSUMERS, target);
+        return new Expiry.Policy(isPermitted ? Expiry.Action.MOVE : Expiry.Action.LEAVE_TO_CONSUMERS, target);
     }
 
     /** Whether this is the group of a JMS queue or subscription, whose records expire. */

@@ -297,7 +297,7 @@ final class InFlightRecords {
             released += run.size();
             deliveryFailed(run, 0);
         }
-        records.waiting.dropCursor(member);
+        records.waiting.cursors.drop(member);
         records.followed.forget(member);
     }
 
@@ -308,7 +308,9 @@ final class InFlightRecords {
             deliveryFailed(run, config.queue().backoffAfter(run.deliveryCount));
         }
         if (records.waiting.size() > 0) {
-            records.waiting.promote(nowMs, records.wallMs());
+            long wallMs = records.wallMs();
+            records.notDue.joinDue(wallMs);
+            records.waiting.promote(nowMs, wallMs);
         }
     }
 
@@ -349,6 +351,7 @@ final class InFlightRecords {
     /** See {@link QueueBrowser#deliverNow}. */
     void deliverNow(long offset) {
         requireUnused(offset);
+        records.notDue.joinNow(offset);
         WaitingRecords.Entry entry = records.waiting.get(offset);
         if (entry == null && (runs.at(offset) != null || !records.mode.delayed())) {
             return;

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Links the unfinished records of each key in the order of their offsets.
+ * Links the unfinished records of each key in the order in which they are added. That is the order of their offsets, except for
+ * {@link NotDueRecords}.
  * Only the first of a key may be delivered, and its {@link FollowedKeys}.
  *
  * <p>Keys are known by a hash of 64 bits. Two keys with the same hash would wait for each other, and each would still be in order. Not thread-safe.
@@ -13,7 +14,7 @@ import java.util.function.LongConsumer;
 final class KeyOrder {
 
     private static final int HASH = 1;
-    /** The next offset of the key, shifted left past the two flags; 0 for none. */
+    /** The next offset of the key plus one, shifted left past the two flags; 0 for none. */
     private static final int LINK = 2;
     private static final int FLAG_BITS = 2;
     private static final long FIRST = 1;
@@ -24,13 +25,13 @@ final class KeyOrder {
     private final OffsetTable records = new OffsetTable(2);
     private final Map<Long, Long> lastOffsets = new HashMap<>();
 
-    /** Adds a record above all others of its key, and returns the previous one; {@link OffsetTable#NONE} if it is the first. */
+    /** Adds a record after all others of its key, and returns the previous one; {@link OffsetTable#NONE} if it is the first. */
     long add(long offset, long keyHash) {
         Long previous = lastOffsets.put(keyHash, offset);
         records.set(offset, HASH, keyHash);
         records.set(offset, LINK, previous == null ? FIRST : 0);
         if (previous != null) {
-            records.set(previous, LINK, records.get(previous, LINK) | offset << FLAG_BITS);
+            records.set(previous, LINK, records.get(previous, LINK) | offset + 1 << FLAG_BITS);
         }
         return previous == null ? OffsetTable.NONE : previous;
     }
@@ -43,7 +44,7 @@ final class KeyOrder {
     /** The next record of this one's key, or {@link OffsetTable#NONE}. */
     long successor(long offset) {
         long next = records.contains(offset) ? records.get(offset, LINK) >>> FLAG_BITS : 0;
-        return next == 0 ? OffsetTable.NONE : next;
+        return next == 0 ? OffsetTable.NONE : next - 1;
     }
 
     /** The record must be unfinished, and have a key. */
@@ -81,15 +82,15 @@ final class KeyOrder {
     private void removeFirst(long first, LongConsumer removed, LongConsumer nowFirst) {
         long offset = first;
         do {
-            long next = records.get(offset, LINK) >>> FLAG_BITS;
-            if (next == 0) {
+            long next = successor(offset);
+            if (next == OffsetTable.NONE) {
                 lastOffsets.remove(records.get(offset, HASH));
             }
             records.remove(offset, offset, null);
             removed.accept(offset);
             offset = next;
-        } while (offset != 0 && (records.get(offset, LINK) & FINISHED) != 0);
-        if (offset != 0) {
+        } while (offset != OffsetTable.NONE && (records.get(offset, LINK) & FINISHED) != 0);
+        if (offset != OffsetTable.NONE) {
             records.set(offset, LINK, records.get(offset, LINK) | FIRST);
             nowFirst.accept(offset);
         }

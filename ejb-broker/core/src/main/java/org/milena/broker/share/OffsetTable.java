@@ -68,6 +68,16 @@ final class OffsetTable {
         return following == null ? NONE : following.getValue().cells[0];
     }
 
+    /** As {@link #next}, but removes the rows on the way that another table does not have. */
+    long nextIn(OffsetTable other, long from) {
+        long offset = next(from);
+        while (offset != NONE && !other.contains(offset)) {
+            remove(offset, offset, null);
+            offset = next(offset);
+        }
+        return offset;
+    }
+
     boolean contains(long offset) {
         return next(offset) == offset;
     }

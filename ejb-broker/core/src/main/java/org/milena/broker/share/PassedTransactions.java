@@ -71,7 +71,9 @@ final class PassedTransactions {
         if (aborted) {
             records.skip(first, last);
         } else {
-            records.waiting.release(first, last, records.keys::isBlocked, records.wallMs());
+            long wallMs = records.wallMs();
+            records.notDue.joinDue(wallMs);
+            records.waiting.release(first, last, records.keys::isBlocked, wallMs);
         }
         if (table.size() == 0) {
             batches.remove(transaction);

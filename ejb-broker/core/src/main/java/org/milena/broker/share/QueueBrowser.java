@@ -33,7 +33,7 @@ import org.milena.protocol.message.KeyWait;
  * complete on any thread. They fail with one of Kafka's exceptions, possibly inside a CompletionException.
  *
  * <p>Listing changes no record. It finishes the offsets that compaction has removed: no fetch reads one that waits for its time, so it would block
- * its key, and the operator could neither see nor move it.
+ * its key, and the operator could neither see nor move it. It omits the records that do not exist for a subscription.
  */
 public final class QueueBrowser {
 
@@ -234,6 +234,7 @@ public final class QueueBrowser {
     private abstract class Walk {
 
         private final ReadView view = share.reader.settledView();
+        private final SubscriptionFilter filter = share.reader.filter();
         private final boolean readCommitted = view.readCommitted();
         private final long bound = view.end();
         private final long end;
@@ -321,8 +322,9 @@ public final class QueueBrowser {
                     if (record.offset() >= offset) {
                         finishRemoved(expected, record.offset() - 1);
                         expected = record.offset() + 1;
-                        record.read(false);
-                        stopped = share.inspect(records -> records.unfinished().next(record.offset()) == record.offset()
+                        record.read(filter.needsHeaders());
+                        boolean exists = !filter.excludes(record, record.selectorInput(partition.topicId(), partition.topicPartition().partition()));
+                        stopped = exists && share.inspect(records -> records.unfinished().next(record.offset()) == record.offset()
                                 && !(undecided ? visitUndecided(records.unfinished(), record) : visit(records.unfinished(), record)));
                         if (stopped) {
                             return record.offset() + 1;
@@ -404,7 +406,7 @@ public final class QueueBrowser {
 
         @Override
         boolean visit(UnfinishedRecords records, BatchRecords record) {
-            found = record.hasKey() && keyHashes.contains(record.keyHash());
+            found = record.hasKey() && keyHashes.contains(record.keyHash()) && !records.notDue.isPassed(record);
             return !found;
         }
 
@@ -439,14 +441,15 @@ public final class QueueBrowser {
 
         @Override
         boolean visitUndecided(UnfinishedRecords records, BatchRecords record) {
-            if (records.mode.ordered() && record.hasKey()) {
+            if (records.mode.ordered() && record.hasKey() && !records.notDue.isPassed(record)) {
                 listedKeys.add(record.keyHash());
             }
             return true;
         }
 
         private QueuedRecord describe(UnfinishedRecords records, BatchRecords record) {
-            boolean followsListed = record.hasKey() && !listedKeys.add(record.keyHash());
+            boolean isOrdered = records.mode.ordered() && record.hasKey() && !records.notDue.isPassed(record);
+            boolean followsListed = isOrdered && !listedKeys.add(record.keyHash());
             WaitingRecords.Entry entry = records.waiting.get(record.offset());
             Run run = entry == null ? records.runs.at(record.offset()) : null;
             if (run != null) {
@@ -457,7 +460,7 @@ public final class QueueBrowser {
             boolean blocked = entry != null && entry.stage() == Stage.BLOCKED;
             if (entry == null || entry.stage() == Stage.UNREAD) {
                 dueMs = records.mode.delayed() && deliveries == 0 && dueMs == 0 ? record.dueMs() : dueMs;
-                blocked = records.mode.ordered() && record.hasKey() && (followsListed || records.keys.hasUnfinished(record.keyHash()));
+                blocked = isOrdered && (followsListed || records.keys.hasUnfinished(record.keyHash()));
             }
             boolean due = WaitingRecords.isDue(dueMs, records.wallMs());
             State state = dueMs == StateRange.NEVER ? State.INVALID_TIME : blocked ? State.WAITING_FOR_KEY : due ? State.AVAILABLE

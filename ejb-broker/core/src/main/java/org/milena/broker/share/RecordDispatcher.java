@@ -82,7 +82,15 @@ final class RecordDispatcher {
             records.parkAvailable();
         }
         records.followed.skipFinished();
-        return fetcher.selector() == null ? null : waiting.cursor(fetcher.member(), fetcher.selector(), nowMs);
+        return fetcher.selector() == null ? null : waiting.cursors.of(fetcher.member(), fetcher.selector(), waiting.size(), nowMs);
+    }
+
+    /** See {@link WaitingFetches#takeFirst}. Fetches without a selector are alike, and so are those for which one index has nothing. */
+    Object kindOfWork(Fetcher fetcher) {
+        if (!fetcher.awaited().isEmpty() || records.followed.hasOffers(fetcher)) {
+            return null;
+        }
+        return fetcher.selector() == null ? this : waiting.cursors.indexWithoutCandidates(fetcher.member(), fetcher.selector());
     }
 
     private boolean admits(SelectorCursor cursor) {
@@ -193,8 +201,8 @@ final class RecordDispatcher {
 
     /** Admits the inspected records as far as the limits allow, and shows them to the fetch's selector. */
     void admit(Acquisition acquisition, InspectedRecords inspected, long nowMs) {
-        SelectorCursor cursor = cursor(acquisition.fetcher(), nowMs);
-        skipCompacted(inspected);
+        cursor(acquisition.fetcher(), nowMs); // It may park available runs.
+        skipMissing(inspected);
         long wallMs = records.wallMs();
         for (int index = 0; index < inspected.size() && admissionRoom(acquisition) > 0;) {
             long offset = inspected.offset(index);
@@ -209,13 +217,19 @@ final class RecordDispatcher {
                 admitStored(inspected, index++, wallMs);
             }
         }
+        for (int index = 0; index < inspected.size() && !inspected.indexedNames().isEmpty(); index++) {
+            if (waiting.get(inspected.offset(index)) != null) {
+                waiting.cursors.index(inspected, index);
+            }
+        }
+        SelectorCursor cursor = cursor(acquisition.fetcher(), nowMs);
         if (cursor != null) {
             cursor.examined(inspected);
             selectorFailures += inspected.selectorFailures();
         }
     }
 
-    private void skipCompacted(InspectedRecords inspected) {
+    private void skipMissing(InspectedRecords inspected) {
         long expected = inspected.firstOffset();
         for (int index = 0; index <= inspected.size(); index++) {
             long offset = index < inspected.size() ? inspected.offset(index) : inspected.lastOffset() + 1;
@@ -250,7 +264,10 @@ final class RecordDispatcher {
         if (!isFinished) {
             noteJmsFields(inspected, index, wallMs);
         }
-        if (records.mode.ordered() && inspected.hasKey(index)) {
+        Run run = runs.at(offset);
+        boolean mayBePassed = records.mode.passesDelayed() && !isFinished && run != null && OperatorLocks.holds(run) && run.deliveryCount == 0;
+        if (records.mode.ordered() && inspected.hasKey(index)
+                && !(mayBePassed && records.notDue.keeps(offset, inspected.keyHash(index), run.dueMs, wallMs))) {
             records.keys.add(offset, inspected.keyHash(index));
             if (isFinished) { // perhaps not durably: the next write frees the key
                 records.changes.add(StateRange.finished(offset, offset));
@@ -274,7 +291,11 @@ final class RecordDispatcher {
             records.changes.add(StateRange.waiting(offset, offset, 0, dueMs));
         }
         noteJmsFields(inspected, index, wallMs);
-        long predecessor = records.mode.ordered() && inspected.hasKey(index) ? records.keys.add(offset, inspected.keyHash(index)) : NONE;
+        boolean isOrdered = records.mode.ordered() && inspected.hasKey(index);
+        if (isOrdered && records.mode.passesDelayed() && deliveryCount == 0 && inspected.dueMs(index) != 0) {
+            isOrdered = !records.notDue.keeps(offset, inspected.keyHash(index), dueMs, wallMs);
+        }
+        long predecessor = isOrdered ? records.keys.add(offset, inspected.keyHash(index)) : NONE;
         if (predecessor != NONE) {
             waiting.add(offset, Stage.BLOCKED, deliveryCount, dueMs);
             records.followed.admitted(offset, predecessor);

@@ -11,6 +11,9 @@ final class SelectorCursor {
     /** With more records to revisit, the cursor moves back instead. */
     private static final int MAX_REVISITS = 4096;
 
+    /** What the selector demands of its index; null if it has none, so that every ready record is a candidate. */
+    final SelectorIndex.Value value;
+
     private final Selector selector;
     private final OffsetTable ready;
     private final Priorities priorities;
@@ -18,12 +21,13 @@ final class SelectorCursor {
     private final OffsetTable revisits = new OffsetTable(0);
     /** May include records that another member has taken since. */
     private final RankedOffsets matches = new RankedOffsets();
-    /** All other ready records below it have been examined. */
+    /** All other candidates below it have been examined. */
     private long position;
     long lastUsedMs;
 
     /** @param ready a live view, which the cursor does not change */
-    SelectorCursor(Selector selector, OffsetTable ready, Priorities priorities) {
+    SelectorCursor(Selector selector, OffsetTable ready, Priorities priorities, SelectorIndex.Value value) {
+        this.value = value;
         this.selector = selector;
         this.ready = ready;
         this.priorities = priorities;
@@ -50,16 +54,12 @@ final class SelectorCursor {
 
     /** The first ready record from an offset on that has not been examined, or {@link OffsetTable#NONE}. */
     long nextUnexamined(long from) {
-        return Math.min(nextReady(revisits, from), ready.next(Math.max(from, position)));
+        long next = Math.min(revisits.nextIn(ready, from), nextCandidate(Math.max(from, position)));
+        return value == null ? next : Math.min(next, value.index().nextUnread(from));
     }
 
-    private long nextReady(OffsetTable offsets, long from) {
-        long offset = offsets.next(from);
-        while (offset != OffsetTable.NONE && !ready.contains(offset)) {
-            offsets.remove(offset, offset, null);
-            offset = offsets.next(offset);
-        }
-        return offset;
+    private long nextCandidate(long from) {
+        return value == null ? ready.next(from) : value.nextCandidate(from);
     }
 
     void examined(InspectedRecords records) {
@@ -69,7 +69,7 @@ final class SelectorCursor {
             }
         }
         revisits.remove(records.firstOffset(), records.lastOffset(), null);
-        if (ready.next(position) >= records.firstOffset()) {
+        if (nextCandidate(position) >= records.firstOffset()) {
             position = Math.max(position, records.lastOffset() + 1);
         }
     }

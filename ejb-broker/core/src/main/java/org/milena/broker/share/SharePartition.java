@@ -99,7 +99,7 @@ public final class SharePartition {
         this.partition = partition;
         this.onClosed = onClosed;
         this.config = new GroupConfigCache(environment, key.groupId());
-        this.reader = new ShareReader(this);
+        this.reader = new ShareReader(this, key.groupId());
         this.deadLetters = new DeadLetterWriter(environment, key.groupId(), partition,
                 attempt -> changeDurably(loaded -> loaded.archiving().setAttempt(attempt)));
         this.lastUsedMs = now();
@@ -407,7 +407,7 @@ public final class SharePartition {
             view(); // The grace for markers also runs while no fetch waits.
         }
         records.unfinished().expiry.removeExpired(nowMs, config.get().maxRecordLocks());
-        Runnable fetch = fetches.isEmpty() ? null : fetches.takeFirst(this::isDeliverable);
+        Runnable fetch = fetches.isEmpty() ? null : fetches.takeFirst(records.dispatcher()::kindOfWork, this::isDeliverable);
         if (fetch != null) {
             work.add(fetch);
         }
@@ -535,7 +535,7 @@ public final class SharePartition {
                 configure();
                 records.expire(nowMs);
                 records.skipDeleted(partition.log().logStartOffset());
-                records.unfinished().waiting.dropCursorsUnusedSince(nowMs - UNLOAD_AFTER_MS);
+                records.unfinished().waiting.cursors.dropUnusedSince(nowMs - UNLOAD_AFTER_MS);
                 if (nowMs >= nextCheckMs) {
                     nextCheckMs = nowMs + TICK_MS;
                     warnings.check(records.waitingStatistics(), config.get().queue(), nowMs);

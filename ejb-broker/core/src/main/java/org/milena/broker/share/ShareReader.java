@@ -40,6 +40,8 @@ final class ShareReader {
     private static final Fetcher NO_MEMBER = new Fetcher("", null, null);
 
     private final SharePartition share;
+    private final String groupId;
+    private volatile SubscriptionFilter filter;
     /** Since records were last acquired. */
     private long lookAheadBytes;
     /** Of the latest read from remote storage. */
@@ -47,8 +49,17 @@ final class ShareReader {
     private volatile boolean hasReadWaiting;
     private CompletableFuture<Void> waitingRead = CompletableFuture.completedFuture(null);
 
-    ShareReader(SharePartition share) {
+    ShareReader(SharePartition share, String groupId) {
         this.share = share;
+        this.groupId = groupId;
+    }
+
+    /** The state must be loaded. It is loaded again if the subscription changes. */
+    SubscriptionFilter filter() {
+        if (filter == null) {
+            filter = SubscriptionFilter.of(groupId, share.inspect(records -> records.unfinished().mode.subscription()));
+        }
+        return filter;
     }
 
     /** See {@link SharePartition#read}. */
@@ -338,9 +349,11 @@ final class ShareReader {
         if (first > batch.lastOffset()) {
             return null;
         }
+        InspectedRecords.Criteria criteria = new InspectedRecords.Criteria(acquisition.fetcher().selector(), filter(),
+                share.inspect(records -> records.unfinished().waiting.cursors.indexedNames()));
         try (BatchRecords records = new BatchRecords(batch.copy())) {
             return InspectedRecords.read(records, share.partition().topicId(), share.partition().topicPartition().partition(), first,
-                    batch.lastOffset(), acquisition.fetcher().selector(), () -> isLate(nowMs));
+                    batch.lastOffset(), criteria, () -> isLate(nowMs));
         } catch (InvalidRecordException e) {
             throw new CorruptRecordException("The batch at offset " + batch.firstOffset() + " cannot be read: " + e.getMessage());
         }

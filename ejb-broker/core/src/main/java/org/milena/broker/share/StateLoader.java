@@ -21,7 +21,8 @@ import org.milena.protocol.jms.SubscriptionId;
  * Loads the durable state of a share-partition, and finds the first start offset by {@code share.auto.offset.reset}.
  *
  * <p>A client may set the group's configs just before it joins, so the broker's metadata catches up first. A first start offset is permanent and
- * requires that. Existing state is also loaded without it, so that it does not depend on the metadata database.
+ * requires that. Existing state is also loaded without it, so that it does not depend on the metadata database, unless it is that of
+ * a subscription with a selector or noLocal.
  */
 record StateLoader(ShareEnvironment environment, ShareKey key, Partition partition, GroupConfigCache config) {
 
@@ -31,7 +32,21 @@ record StateLoader(ShareEnvironment environment, ShareKey key, Partition partiti
     CompletableFuture<ShareState> load() {
         CompletableFuture<Void> caughtUp = environment.catchUp().get();
         return (lacksJmsConfigs() ? caughtUp : doneOrLate(caughtUp)).thenCompose(ready -> environment.store().open(key, partition.leaderEpoch(),
-                () -> caughtUp.thenCompose(current -> initialOffset()), this::epochEnd));
+                () -> caughtUp.thenCompose(current -> initialOffset()), this::epochEnd))
+                .thenCompose(state -> awaitDefinition().thenApply(current -> state));
+    }
+
+    /**
+     * The leader finishes what a subscription does not select, so its definition must be at least as new as the state. The filter of a replaced
+     * subscription would lose messages.
+     */
+    private CompletableFuture<Void> awaitDefinition() {
+        if (SubscriptionId.ofGroup(key.groupId()) == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> caughtUp = environment.catchUp().get();
+        return doneOrLate(caughtUp).thenCompose(ready -> SubscriptionFilter.of(key.groupId(), config.get().queue().subscription()).needsHeaders()
+                ? caughtUp : CompletableFuture.completedFuture(null));
     }
 
     /** The group of a new JMS queue or subscription has its state at once. With the default configs, it would deliver aborted and delayed records. */

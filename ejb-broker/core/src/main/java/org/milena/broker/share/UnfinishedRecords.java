@@ -21,6 +21,7 @@ final class UnfinishedRecords {
     final WaitingRecords waiting = new WaitingRecords();
     final KeyOrder keys = new KeyOrder();
     final FollowedKeys followed = new FollowedKeys(this);
+    final NotDueRecords notDue = new NotDueRecords(this);
     final LookAhead lookAhead = new LookAhead(this);
     final Expiry expiry = new Expiry(this);
     final PassedTransactions passed = new PassedTransactions(this);
@@ -75,6 +76,7 @@ final class UnfinishedRecords {
     /** Frees the locks of a run, whose records then wait until a time, and followers also for their keys. */
     void park(Run run, long dueMs) {
         long wallMs = wallMs();
+        notDue.joinDue(wallMs);
         for (long offset = run.first; offset <= run.last; offset++) {
             if (unlinked.remove(offset, offset, null) > 0) {
                 waiting.add(offset, Stage.UNREAD, run.deliveryCount, dueMs);
@@ -161,6 +163,7 @@ final class UnfinishedRecords {
     /** Lets the records follow that have waited for these. */
     void durablyFinished(long first, long last) {
         if (mode.ordered()) {
+            notDue.finished(first, last);
             keys.finish(first, last, followed::removed, offset -> {
                 followed.withdraw(offset);
                 waiting.unblock(offset, wallMs());
@@ -178,6 +181,6 @@ final class UnfinishedRecords {
     }
 
     long heapBytes() {
-        return waiting.heapBytes() + keys.heapBytes() + expiry.heapBytes() + (mode.passing() ? passed.heapBytes() : 0);
+        return waiting.heapBytes() + keys.heapBytes() + notDue.heapBytes() + expiry.heapBytes() + (mode.passing() ? passed.heapBytes() : 0);
     }
 }

@@ -3,17 +3,15 @@ package org.milena.broker.share;
 import static org.milena.broker.share.OffsetTable.NONE;
 
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import org.milena.broker.group.share.state.StateRange;
-import org.milena.protocol.selector.Selector;
 
 /**
  * The unfinished records of a share-partition that take no lock, with what each one waits for. A record costs about 20 bytes. Not thread-safe.
  *
  * <p>A record moves only forward through the {@link Stage}s, and may skip any of them. It leaves when it is acquired or finished. Only
- * {@link #withhold} moves records back.
+ * {@link #withhold} and {@link #block} move records back.
  */
 final class WaitingRecords {
 
@@ -47,7 +45,7 @@ final class WaitingRecords {
     private final OffsetTable delayed = new OffsetTable(1);
     private final OffsetTable ready = new OffsetTable(1);
     final Priorities priorities = new Priorities(ready);
-    private final Map<String, SelectorCursor> cursorsByMember = new HashMap<>();
+    final SelectorCursors cursors = new SelectorCursors(ready, priorities);
     private final OffsetTable.Visitor uncount = (offset, value) -> count(value, -1);
     private int size;
     private int redeliveries;
@@ -84,7 +82,7 @@ final class WaitingRecords {
 
     /** An estimate. */
     long heapBytes() {
-        return (long) RECORD_BYTES * size + priorities.heapBytes();
+        return (long) RECORD_BYTES * size + priorities.heapBytes() + cursors.heapBytes();
     }
 
     /** The first record from an offset on, or {@link OffsetTable#NONE}. */
@@ -136,9 +134,7 @@ final class WaitingRecords {
             nextDueMs = Math.min(nextDueMs, dueMs);
         } else if (stage == Stage.READY) {
             priorities.becameReady(offset);
-            if (!cursorsByMember.isEmpty()) {
-                cursorsByMember.values().forEach(cursor -> cursor.becameReady(offset));
-            }
+            cursors.becameReady(offset);
         }
     }
 
@@ -154,6 +150,11 @@ final class WaitingRecords {
     /** Has no effect unless the record is blocked. */
     void unblock(long offset, long wallMs) {
         stages.get(Stage.BLOCKED).remove(offset, offset, (same, value) -> moveOn(offset, value, wallMs));
+    }
+
+    /** Has no effect unless the record is delayed. */
+    void block(long offset) {
+        delayed.remove(offset, offset, (same, value) -> stages.get(Stage.BLOCKED).set(offset, 1, value));
     }
 
     /** Makes the records of a range undecided, except the unread ones. */
@@ -185,6 +186,7 @@ final class WaitingRecords {
         int before = size;
         if (size > 0) {
             stages.values().forEach(table -> table.remove(first, last, uncount));
+            cursors.removed(first, last);
         }
         return before - size;
     }
@@ -215,26 +217,5 @@ final class WaitingRecords {
     long earliestDueMs() {
         long dueMs = delayed.minValue() >>> COUNT_BITS;
         return dueMs >= StateRange.NEVER ? NONE : dueMs;
-    }
-
-    // ---- selectors
-
-    SelectorCursor cursor(String member, Selector selector, long nowMs) {
-        SelectorCursor cursor = cursorsByMember.get(member);
-        if (cursor == null || !cursor.hasSelector(selector)) {
-            cursor = new SelectorCursor(selector, ready, priorities);
-            cursorsByMember.put(member, cursor);
-        }
-        cursor.lastUsedMs = nowMs;
-        return cursor;
-    }
-
-    void dropCursor(String member) {
-        cursorsByMember.remove(member);
-    }
-
-    /** For cursors that a late fetch has created after the end of its session. */
-    void dropCursorsUnusedSince(long sinceMs) {
-        cursorsByMember.values().removeIf(cursor -> cursor.lastUsedMs < sinceMs);
     }
 }

@@ -1,6 +1,7 @@
 package org.milena.protocol.jms;
 
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -51,6 +52,11 @@ public record SubscriptionId(String clientId, String name, boolean durable) {
     public static String clientIdKey(String clientId) {
         requireText(clientId, "A client id");
         return limited(escape(clientId) + CLIENT);
+    }
+
+    /** The value of {@link JmsHeaders#CONNECTION} in the messages of a client id. */
+    public static String connectionToken(String clientId) {
+        return UUID.nameUUIDFromBytes(clientId.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     public static boolean isClientIdKey(String key) {

@@ -22,11 +22,13 @@ public final class Selector {
     private final String text;
     private final Expression condition;
     private final Map<String, Integer> slots;
+    private final Equality equality;
 
     private Selector(String text, Expression condition, Map<String, Integer> slots) {
         this.text = text;
         this.condition = condition;
         this.slots = slots;
+        this.equality = Equality.in(condition);
     }
 
     /**
@@ -48,6 +50,11 @@ public final class Selector {
     /** Returns the text that was parsed, or the empty string for null. */
     public String text() {
         return text;
+    }
+
+    /** Returns null if the selector has none, or if it can be true without it. */
+    public Equality equality() {
+        return equality;
     }
 
     /**

@@ -42,7 +42,9 @@ public final class Jms implements Scene {
                 workload("jms-queue", "16 senders and 16 listeners on one queue", List.of(Metric.RATE, Metric.CPU), Messaging::throughput),
                 workload("jms-reply", "one request at a time, with a reply", List.of(Metric.RATE, Metric.P50, Metric.P99, Metric.CPU),
                         Messaging::requestAndReply),
-                workload("jms-group", "receiving one message group, in transactions of 100", List.of(Metric.RATE, Metric.CPU), Messaging::group));
+                workload("jms-group", "receiving one message group, in transactions of 100", List.of(Metric.RATE, Metric.CPU), Messaging::group),
+                workload("jms-selectors", "16 senders to 2,000 listeners that each select one JMSCorrelationID", List.of(Metric.RATE, Metric.CPU),
+                        Messaging::selectors));
     }
 
     private Workload workload(String name, String description, List<Metric> metrics, Load load) {

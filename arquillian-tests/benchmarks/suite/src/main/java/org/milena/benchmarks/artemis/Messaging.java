@@ -13,6 +13,8 @@ import jakarta.jms.TextMessage;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.milena.benchmarks.method.Meter;
@@ -27,6 +29,7 @@ final class Messaging implements AutoCloseable {
     private static final int SESSIONS = 16;
     private static final int GROUP_BACKLOG = 10_000;
     private static final int GROUP_BATCH = 100;
+    private static final int SELECTORS = 2_000;
     private static final long EMPTY_MS = 300;
 
     private final ConnectionFactory factory;
@@ -52,7 +55,7 @@ final class Messaging implements AutoCloseable {
     void throughput(Meter meter) throws Exception {
         List<Session> senders = new ArrayList<>();
         for (int index = 0; index < SESSIONS; index++) {
-            listen(session(Session.AUTO_ACKNOWLEDGE), this::check);
+            listen(session(Session.AUTO_ACKNOWLEDGE), null, this::check);
             senders.add(session(Session.AUTO_ACKNOWLEDGE));
         }
         meter.measure(() -> {
@@ -72,12 +75,48 @@ final class Messaging implements AutoCloseable {
         return count;
     }
 
+    /** The listeners get a message in turn. Each has at most one under way, as a caller that waits for its reply has. */
+    void selectors(Meter meter) throws Exception {
+        List<Session> senders = new ArrayList<>();
+        Semaphore room = new Semaphore(SELECTORS);
+        for (int index = 0; index < SESSIONS; index++) {
+            Session listeners = session(Session.AUTO_ACKNOWLEDGE);
+            for (int id = index; id < SELECTORS; id += SESSIONS) {
+                listen(listeners, "JMSCorrelationID = 'request-" + id + "'", message -> {
+                    check(message);
+                    room.release();
+                });
+            }
+            senders.add(session(Session.AUTO_ACKNOWLEDGE));
+        }
+        meter.measure(() -> {
+            Threads.run(SESSIONS, index -> () -> reply(senders.get(index), room, meter));
+            Wait.until("the last of " + sent + " messages", () -> failure.get() != null || arrived() == sent.get());
+            return arrived();
+        });
+    }
+
+    private long reply(Session session, Semaphore room, Meter meter) throws JMSException, InterruptedException {
+        long count = 0;
+        try (MessageProducer producer = session.createProducer(session.createQueue(queue))) {
+            while (meter.isRunning()) {
+                if (room.tryAcquire(EMPTY_MS, TimeUnit.MILLISECONDS)) {
+                    TextMessage message = message(session);
+                    message.setJMSCorrelationID("request-" + message.getIntProperty(SEQUENCE) % SELECTORS);
+                    producer.send(message);
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
     /** A temporary queue does not survive a restart, so the reply is not persistent. */
     void requestAndReply(Meter meter) throws Exception {
         Session responder = session(Session.AUTO_ACKNOWLEDGE);
         MessageProducer responses = responder.createProducer(null);
         responses.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
-        listen(responder, request -> {
+        listen(responder, null, request -> {
             TextMessage reply = responder.createTextMessage(request.getBody(String.class));
             reply.setIntProperty(SEQUENCE, request.getIntProperty(SEQUENCE));
             responses.send(request.getJMSReplyTo(), reply);
@@ -140,8 +179,8 @@ final class Messaging implements AutoCloseable {
         return connection.createSession(mode);
     }
 
-    private void listen(Session session, Handler handler) throws JMSException {
-        session.createConsumer(session.createQueue(queue)).setMessageListener(message -> {
+    private void listen(Session session, String selector, Handler handler) throws JMSException {
+        session.createConsumer(session.createQueue(queue), selector).setMessageListener(message -> {
             try {
                 handler.handle(message);
             } catch (JMSException | RuntimeException e) {

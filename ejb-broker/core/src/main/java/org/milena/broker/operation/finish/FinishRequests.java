@@ -3,19 +3,24 @@ package org.milena.broker.operation.finish;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.DeadLetterBatch;
 import org.milena.broker.api.operation.DeadLetterBatch.Letter;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.RecordOperations.NewRecord;
 import org.milena.broker.api.operation.RecordOperations.RecordPage;
 import org.milena.broker.api.operation.RecordOperations.StoredRecord;
+import org.milena.broker.config.JmsKeys;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.metadata.MetadataImage.TopicImage;
 import org.milena.broker.operation.finish.FinishMessages.Request;
@@ -25,6 +30,7 @@ import org.milena.broker.operation.routing.RequestTarget;
 import org.milena.broker.share.QueueBrowser.Claim;
 import org.milena.common.DeadLetterMarks;
 import org.milena.protocol.jms.DestinationKind;
+import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.jms.JmsNames;
 import org.milena.protocol.message.FinishAction;
 import org.milena.protocol.message.FinishRecordsResponseData;
@@ -68,11 +74,24 @@ public record FinishRequests(RequestRouter router, RecordOperations records) {
     /** A dead-letter queue is treated like any topic while a broker of release 0.4 may lead it, or if a consumer group has its name. */
     public CompletableFuture<DeadLetterBatch.Outcome> close(Caller caller, DeadLetterBatch batch) {
         TopicImage topic = router.topic(batch.topic());
+        for (Letter letter : batch.letters()) {
+            if (letter.copy() != null && batch.target() != null && lacksSubscription(letter.copy(), batch.target())) {
+                return failedFuture(new InvalidRecordException("The subscription that this dead letter comes from no longer exists. Discard it, or "
+                        + "move it to " + batch.target() + " for all subscriptions"));
+            }
+        }
         boolean isQueue = DestinationKind.of(topic.configs()) == DestinationKind.QUEUE && router.supportsFinishRecords();
         CompletableFuture<Claim> closed = !isQueue ? mark(caller, topic, batch)
                 : FutureUtils.recover(sendToLeader(caller, request(batch, topic.name()), batch.letters()), InconsistentGroupProtocolException.class,
                         () -> mark(caller, topic, batch));
         return closed.thenApply(claim -> new DeadLetterBatch.Outcome(claim.offsets().size(), claim.inUse(), claim.refusal()));
+    }
+
+    /** Whether the record is only for a subscription that the topic does not have, so that nobody would get it. */
+    private boolean lacksSubscription(NewRecord copy, String topic) {
+        return copy.headers().stream().filter(header -> header.name().equals(JmsHeaders.ONLY_GROUP) && header.value() != null)
+                .map(header -> Utils.utf8(header.value()))
+                .anyMatch(group -> !topic.equals(JmsKeys.topicOfGroup(group, router.image().groupConfigs().getOrDefault(group, Map.of()))));
     }
 
     private CompletableFuture<Claim> mark(Caller caller, TopicImage topic, DeadLetterBatch batch) {

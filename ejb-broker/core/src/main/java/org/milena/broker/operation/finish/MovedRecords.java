@@ -31,6 +31,7 @@ final class MovedRecords {
                     + "or a header of 16 KiB or more. Move it with a client instead");
         }
         List<Header> headers = new ArrayList<>(record.headers());
+        headers.removeIf(header -> header.name().equals(JmsHeaders.ONLY_GROUP));
         if (DestinationKind.of(source.configs()) != DestinationKind.UNMARKED || has(headers, JmsHeaders.BODY)) {
             boolean isText = source.configs().getOrDefault(JmsKeys.BODY_TYPE, "").trim().equals("text");
             addIfAbsent(headers, JmsHeaders.BODY, isText ? "text" : "bytes");

@@ -18,9 +18,7 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -29,6 +27,7 @@ import org.milena.client.ClientException;
 import org.milena.jms.destination.TemporaryDestination;
 import org.milena.jms.error.JmsErrors;
 import org.milena.jms.source.Replies;
+import org.milena.protocol.jms.SubscriptionId;
 
 /**
  * A connection: a client id, sessions and temporary destinations. Thread-safe.
@@ -92,7 +91,7 @@ public class MilenaConnection implements QueueConnection, TopicConnection {
             claim = ClientIdClaim.take(client, id, this::lostClientId);
         }
         clientId = id;
-        token = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString();
+        token = SubscriptionId.connectionToken(id);
     }
 
     private void lostClientId(JMSException cause) {

@@ -8,18 +8,26 @@ import org.milena.protocol.jms.JmsHeaders;
 import org.milena.protocol.selector.Selector;
 
 /**
- * Drops the records that a consumer must not see: expired ones, and on a topic those that its selector or noLocal excludes. The selector of a queue
- * is applied by its source instead, because what does not match stays for others.
+ * Drops the records that a consumer must not see: expired ones, and on a topic those that its selector or noLocal excludes or that are for another
+ * subscription. From release 0.6 on, the broker has done the latter for a named subscription. The selector of a queue is applied by its source
+ * instead, because what does not match stays for others.
  *
- * @param selector    null for none
- * @param localToken  null unless the consumer has noLocal
- * @param expiryTopic null to discard expired records
+ * @param selector     null for none
+ * @param localToken   null unless the consumer has noLocal
+ * @param subscription the group id, which is empty for a plain subscriber; null on a queue
+ * @param expiryTopic  null to discard expired records
  */
-public record RecordFilter(Selector selector, String localToken, String expiryTopic) {
+public record RecordFilter(Selector selector, String localToken, String subscription, String expiryTopic) {
+
+    public static RecordFilter ofQueue(String expiryTopic) {
+        return new RecordFilter(null, null, null, expiryTopic);
+    }
 
     /** @throws SelectorLimitException if the selector is too costly for the record */
     public boolean excludes(ConsumedRecord record, Uuid topicId) {
-        return localToken != null && localToken.equals(MessageCodec.header(record, JmsHeaders.CONNECTION))
+        String onlyGroup = subscription == null ? null : MessageCodec.header(record, JmsHeaders.ONLY_GROUP);
+        return onlyGroup != null && !onlyGroup.equals(subscription)
+                || localToken != null && localToken.equals(MessageCodec.header(record, JmsHeaders.CONNECTION))
                 || selector != null && !MessageCodec.evaluate(selector, record, topicId);
     }
 

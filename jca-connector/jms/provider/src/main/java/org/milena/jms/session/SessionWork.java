@@ -30,6 +30,7 @@ final class SessionWork {
         private final Branch branch;
         private final List<Receipt> receipts = new ArrayList<>();
         private boolean ended;
+        private volatile List<Receipt> givenBack = List.of();
 
         private BranchReceipts(Branch branch) {
             this.branch = branch;
@@ -60,7 +61,14 @@ final class SessionWork {
                 all.forEach(receipt -> receipt.source().committed(receipt));
             } else {
                 Receipt.bySource(all).forEach((source, own) -> source.redeliver(own, true));
+                givenBack = all;
             }
+        }
+
+        /** Another consumer would otherwise get later messages first. */
+        @Override
+        public void awaitRollback() {
+            awaitStored(givenBack);
         }
     }
 

@@ -79,14 +79,14 @@ final class Subscriptions {
         JmsDestination resolved = client.resolve(destination, JmsCatalog.Use.RECEIVE);
         if (destination.isQueue()) {
             return new Opened(client.receivers().openQueue(destination.name(), resolved, request.selectorText(), available), resolved,
-                    new RecordFilter(null, null, resolved.expiryTopic()), NOTHING);
+                    RecordFilter.ofQueue(resolved.expiryTopic()), NOTHING);
         }
         // Each plain subscriber would write a copy of an expired record.
-        return new Opened(client.receivers().openTopic(resolved, available), resolved, topicFilter(request, null), NOTHING);
+        return new Opened(client.receivers().openTopic(resolved, available), resolved, topicFilter(request, "", null), NOTHING);
     }
 
-    private RecordFilter topicFilter(Request request, String expiryTopic) {
-        return new RecordFilter(request.selector(), request.noLocal() ? connection.token() : null, expiryTopic);
+    private RecordFilter topicFilter(Request request, String groupId, String expiryTopic) {
+        return new RecordFilter(request.selector(), request.noLocal() ? connection.token() : null, groupId, expiryTopic);
     }
 
     private Opened openTemporary(TemporaryDestination destination, Request request, Runnable available) throws JMSException {
@@ -97,10 +97,10 @@ final class Subscriptions {
         if (destination.isQueue()) {
             MessageSource source = replies.openQueue(destination.id(), receipt -> matches(request.selector(), receipt.record(), receipt.topicId()),
                     available);
-            return new Opened(source, null, new RecordFilter(null, null, null), NOTHING);
+            return new Opened(source, null, RecordFilter.ofQueue(null), NOTHING);
         }
-        return new Opened(replies.subscribe(destination.id(), request.shared() ? request : new Object(), available), null, topicFilter(request, null),
-                NOTHING);
+        return new Opened(replies.subscribe(destination.id(), request.shared() ? request : new Object(), available), null,
+                topicFilter(request, "", null), NOTHING);
     }
 
     private Opened subscribe(Request request, Runnable available) throws JMSException {
@@ -112,7 +112,8 @@ final class Subscriptions {
         try {
             Receivers.Subscribed subscribed = client.receivers().subscribe(new JmsSubscription(request.destination().name(), connection.clientId(),
                     request.name(), request.durable(), request.shared(), request.selectorText(), request.noLocal()), available);
-            return new Opened(subscribed.source(), subscribed.destination(), topicFilter(request, subscribed.destination().expiryTopic()), vacate);
+            JmsDestination resolved = subscribed.destination();
+            return new Opened(subscribed.source(), resolved, topicFilter(request, resolved.groupId(), resolved.expiryTopic()), vacate);
         } catch (JMSException | RuntimeException e) {
             vacate.run();
             throw e;

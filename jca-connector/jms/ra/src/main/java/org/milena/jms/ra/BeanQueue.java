@@ -75,7 +75,8 @@ final class BeanQueue implements DeclaredQueue {
 
     @Override
     public boolean drops(ConsumedRecord record, RecordLock lock, JmsDestination declared, SharedProducer producer) throws ClientException {
-        RecordFilter filter = new RecordFilter(subscription == null ? null : selector, null, declared.expiryTopic());
+        RecordFilter filter = subscription == null ? RecordFilter.ofQueue(declared.expiryTopic())
+                : new RecordFilter(selector, null, groupId, declared.expiryTopic());
         if (filter.excludes(record, lock.partition().topicId())) {
             return true;
         }

@@ -2,9 +2,9 @@ package org.milena.jms.suites.judge;
 
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnectionFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.NoSuchElementException;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -14,6 +14,7 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.ActiveMQServers;
 import org.apache.activemq.artemis.core.server.MessageReference;
+import org.apache.activemq.artemis.core.server.Queue;
 import org.apache.activemq.artemis.core.server.impl.AddressInfo;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -46,6 +47,11 @@ final class ArtemisProvider implements Provider {
 
     @Override
     public ConnectionFactory factory() {
+        return factory;
+    }
+
+    @Override
+    public XAConnectionFactory xaFactory() {
         return factory;
     }
 
@@ -88,13 +94,15 @@ final class ArtemisProvider implements Provider {
     @Override
     public void settle(Names names, Line line, Session session, Duration patience) throws Exception {
         ((ActiveMQSession) session).getCoreSession().addressQuery(SimpleString.of(names.of(Target.TOPIC)));
-        for (Target queue : List.of(Target.QUEUE_1, Target.QUEUE_2)) {
-            Wait.until("the scan for expired messages", patience, () -> !hasExpiredMessage(names.of(queue)));
+        for (Target target : Target.values()) {
+            for (Queue queue : server.getPostOffice().listQueuesForAddress(SimpleString.of(names.of(target)))) {
+                Wait.until("the scan for expired messages", patience, () -> !hasExpiredMessage(queue));
+            }
         }
     }
 
-    private boolean hasExpiredMessage(String queue) {
-        try (LinkedListIterator<MessageReference> references = server.locateQueue(queue).browserIterator()) {
+    private boolean hasExpiredMessage(Queue queue) {
+        try (LinkedListIterator<MessageReference> references = queue.browserIterator()) {
             while (references.hasNext()) {
                 if (references.next().getMessage().isExpired()) {
                     return true;

@@ -2,6 +2,7 @@ package org.milena.jms.suites.judge;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.milena.jms.suites.judge.Note.Timing;
+import org.milena.jms.suites.judge.Pair.Trait;
+import org.milena.jms.suites.judge.Step.Mode;
 import org.milena.jms.suites.judge.Step.Source;
 
 /** The model of one queue or subscription: its unfinished messages in the order of their arrival, and who gets which. */
@@ -38,6 +41,10 @@ final class Backlog {
     final Source source;
     final Filter filter;
     final List<Entry> entries = new ArrayList<>();
+    /** What its messages and consumers have used. */
+    final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    /** The modes of the sessions that have received from it. */
+    final Set<Mode> modes = EnumSet.noneOf(Mode.class);
     private final List<Reader> readers = new ArrayList<>();
     private final Set<String> groups = new TreeSet<>();
     /** The consumer to which Artemis has tied each group. */
@@ -53,7 +60,11 @@ final class Backlog {
     }
 
     void add(Note note) {
-        if (note.group() != null && filter.matches(note)) {
+        traits.addAll(Trait.of(note, filter));
+        if (!filter.matches(note)) {
+            return;
+        }
+        if (note.group() != null) {
             groups.add(note.group());
         }
         if (drops(note)) {
@@ -64,7 +75,7 @@ final class Backlog {
     }
 
     boolean drops(Note note) {
-        return note.isExpired() || !filter.matches(note);
+        return note.isExpired() && filter.matches(note);
     }
 
     /** Whether a new consumer can still receive a few messages before it reads ahead, if so many more are dropped. */
@@ -119,7 +130,7 @@ final class Backlog {
 
     /** The oldest message of the highest priority, of those that are the first of their group and whose group no other session holds. */
     Optional<Entry> next(Reader reader) {
-        return byPriority().filter(entry -> reader.filter.matches(entry.note))
+        return (source == Source.TOPIC ? waiting() : byPriority()).filter(entry -> reader.filter.matches(entry.note))
                 .filter(entry -> waiting().takeWhile(other -> other != entry).noneMatch(other -> inOneGroup(entry, other)))
                 .filter(entry -> heldOfGroup(entry).allMatch(other -> other.holder.session == reader.session))
                 .findFirst();
@@ -138,7 +149,14 @@ final class Backlog {
         return !ties.isEmpty() && readers.size() > 1 && readers.stream().anyMatch(reader -> reader.filter != Filter.NONE);
     }
 
-    void delivered(Entry entry, Reader reader) {
+    void delivered(Entry entry, Reader reader, Mode mode) {
+        modes.add(mode);
+        if (entry.deliveries > 0) {
+            traits.add(Trait.REDELIVERY);
+        }
+        if (waiting().anyMatch(other -> !reader.filter.matches(other.note))) {
+            traits.add(Trait.SELECTOR);
+        }
         takes++;
         entry.deliveries++;
         entry.holder = reader;

@@ -7,6 +7,7 @@ import java.util.Set;
 /** What a program may use. {@code -Djudge.off=PRIORITY,TOPICS} switches features off. */
 enum Feature {
     TRANSACTIONS,
+    XA,
     CLIENT_ACKNOWLEDGE,
     /** Rollback, recover, and the close of a session that holds messages. */
     REDELIVERY,
@@ -14,7 +15,10 @@ enum Feature {
     /** Plain subscribers. */
     TOPICS,
     DURABLE_SUBSCRIPTIONS,
+    /** Shared ones that are not durable. */
+    SHARED_SUBSCRIPTIONS,
     SELECTORS,
+    NO_LOCAL,
     RECEIVE_NO_WAIT,
     BROWSERS,
     DELIVERY_DELAY,

@@ -2,14 +2,16 @@ package org.milena.jms.suites.judge;
 
 import java.util.function.Predicate;
 
-/** A message selector, and its meaning. */
+/** A message selector or noLocal, and its meaning. */
 enum Filter {
     NONE(null, note -> true),
     RED("color = 'red'", note -> "red".equals(note.color())),
     NOT_RED("color <> 'red'", note -> note.color() != null && !note.color().equals("red")),
     BLUE_OR_COLORLESS("color IS NULL OR color LIKE 'b%'", note -> note.color() == null || note.color().startsWith("b")),
     NOT_URGENT("JMSPriority <= 4", note -> note.priority() <= 4),
-    FIRST_GROUP("JMSXGroupID = 'A'", note -> "A".equals(note.group()));
+    FIRST_GROUP("JMSXGroupID = 'A'", note -> "A".equals(note.group())),
+    FOREIGN(null, Note::isForeign),
+    FOREIGN_RED("color = 'red'", note -> note.isForeign() && "red".equals(note.color()));
 
     private final String selector;
     private final Predicate<Note> meaning;
@@ -19,9 +21,13 @@ enum Filter {
         this.meaning = meaning;
     }
 
-    /** Returns null for {@link #NONE}. */
+    /** Null for none. */
     String selector() {
         return selector;
+    }
+
+    boolean noLocal() {
+        return this == FOREIGN || this == FOREIGN_RED;
     }
 
     boolean matches(Note note) {
@@ -30,6 +36,6 @@ enum Filter {
 
     /** The end of a step's text. */
     String clause() {
-        return selector == null ? "" : " where " + selector;
+        return (selector == null ? "" : " where " + selector) + (noLocal() ? " noLocal" : "");
     }
 }

@@ -1,11 +1,19 @@
 package org.milena.jms.suites.judge;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +29,9 @@ import org.milena.testing.Wait;
 @SecondTier
 class GeneratedProgramsTest {
 
-    private static final int PROGRAMS = 24;
+    private static final int PROGRAMS = 12;
+    /** From these, the few are chosen that have all pairs. */
+    private static final int DRAFTS = 20_000;
     private static final int LONG_PROGRAMS = 500;
     private static final Duration PATIENCE = Duration.ofMillis(Long.getLong("judge.patience.ms", Wait.TIMEOUT.toMillis()));
 
@@ -33,6 +43,16 @@ class GeneratedProgramsTest {
     private interface Starter {
 
         Provider start(Path dir) throws Exception;
+    }
+
+    /** A generated program, with what the shrinker needs. */
+    private record Draft(Set<Feature> features, List<Step> steps, Program program) {
+
+        static Draft of(Random random) {
+            Generator generator = new Generator(random, Feature.enabled());
+            List<Step> steps = generator.generate();
+            return new Draft(generator.features(), steps, Model.plan(generator.features(), steps));
+        }
     }
 
     @TempDir
@@ -58,32 +78,42 @@ class GeneratedProgramsTest {
         runPrograms(MilenaProvider::new);
     }
 
+    @Test
+    void milenaAgreesOnEveryPairOfFeatures() throws Exception {
+        Random random = new Random(Long.getLong("judge.pairs.seed", 0));
+        List<Draft> drafts = Stream.generate(() -> Draft.of(random)).limit(DRAFTS).toList();
+        Set<Pair> missing = new HashSet<>(Pair.all());
+        ToLongFunction<Draft> gain = draft -> draft.program().pairs().stream().filter(missing::contains).count();
+        while (!missing.isEmpty()) {
+            Draft best = Collections.max(drafts, Comparator.comparingLong(gain));
+            assertThat(gain.applyAsLong(best)).as("the number of these pairs that are ever drawn: %s", missing).isPositive();
+            check(MilenaProvider::new, best);
+            missing.removeAll(best.program().pairs());
+        }
+        System.out.println(passed + " programs have all " + Pair.all().size() + " pairs");
+    }
+
     private void runPrograms(Starter starter) {
-        Set<Feature> enabled = Feature.enabled();
-        Seeds.forEach(PROGRAMS, LONG_PROGRAMS, random -> {
-            if (provider == null) {
-                provider = starter.start(Files.createTempDirectory(dir, "broker"));
-            }
-            if (check(new Generator(random, enabled)) && ++passed % PROGRAMS_PER_BROKER == 0) {
-                stopProvider();
-            }
-        });
+        Seeds.forEach(PROGRAMS, LONG_PROGRAMS, random -> check(starter, Draft.of(random)));
         System.out.println(passed + " programs have passed");
     }
 
-    /** Returns false if the program is not for this provider. */
-    private boolean check(Generator generator) throws Exception {
-        List<Step> steps = generator.generate();
-        Program program = Model.plan(generator.features(), steps);
-        if (!provider.canRun(program)) {
-            return false;
+    /** Skips a program that is not for this provider. */
+    private void check(Starter starter, Draft draft) throws Exception {
+        if (provider == null) {
+            provider = starter.start(Files.createTempDirectory(dir, "broker"));
         }
-        Optional<Difference> difference = Interpreter.run(provider, program, PATIENCE);
+        if (!provider.canRun(draft.program())) {
+            return;
+        }
+        Optional<Difference> difference = Interpreter.run(provider, draft.program(), PATIENCE);
         if (difference.isPresent()) {
             System.out.println(provider + " differs from the model. Before shrinking:\n" + difference.get());
-            Difference shrunk = new Shrinker(provider, generator.features(), steps, difference.get()).shrink();
+            Difference shrunk = new Shrinker(provider, draft.features(), draft.steps(), difference.get()).shrink();
             throw new AssertionError(provider + " differs from the model:\n" + shrunk, shrunk.thrown());
         }
-        return true;
+        if (++passed % PROGRAMS_PER_BROKER == 0) {
+            stopProvider();
+        }
     }
 }

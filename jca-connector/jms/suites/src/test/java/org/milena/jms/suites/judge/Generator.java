@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.milena.jms.suites.judge.Backlog.Reader;
 import org.milena.jms.suites.judge.Note.Timing;
 import org.milena.jms.suites.judge.Step.Bin;
@@ -37,22 +38,27 @@ final class Generator {
             }
         }
         model = new Model(features);
-        sources.addAll(List.of(Source.QUEUE_1, Source.QUEUE_1));
-        if (chance(25)) {
-            sources.add(Source.QUEUE_2);
-        }
         if (features.contains(Feature.TOPICS)) {
             sources.add(Source.TOPIC);
         }
         if (features.contains(Feature.DURABLE_SUBSCRIPTIONS)) {
             sources.addAll(List.of(Source.DURABLE, Source.SHARED_DURABLE));
         }
+        if (features.contains(Feature.SHARED_SUBSCRIPTIONS)) {
+            sources.add(Source.SHARED);
+        }
+        if (sources.isEmpty() || chance(40)) {
+            sources.addAll(List.of(Source.QUEUE_1, Source.QUEUE_1));
+            if (chance(25)) {
+                sources.add(Source.QUEUE_2);
+            }
+        }
     }
 
     private static int percentOfPrograms(Feature feature) {
         return switch (feature) {
-            case TOPICS, DURABLE_SUBSCRIPTIONS, DELIVERY_DELAY, GROUPS_UNLIKE_ARTEMIS -> 30;
-            case SELECTORS, GROUPS, PRIORITY, EXPIRY -> 50;
+            case TOPICS, DURABLE_SUBSCRIPTIONS, SHARED_SUBSCRIPTIONS, NO_LOCAL, GROUPS_UNLIKE_ARTEMIS -> 30;
+            case XA, SELECTORS, GROUPS, PRIORITY, EXPIRY, DELIVERY_DELAY -> 55;
             default -> 85;
         };
     }
@@ -89,7 +95,9 @@ final class Generator {
     private void openSession() {
         if (model.sessions().size() < MAX_SESSIONS) {
             Mode mode = Mode.AUTO;
-            if (uses(Feature.TRANSACTIONS, 45)) {
+            if (uses(Feature.XA, 45)) {
+                mode = Mode.XA;
+            } else if (uses(Feature.TRANSACTIONS, 45)) {
                 mode = Mode.TRANSACTED;
             } else if (uses(Feature.CLIENT_ACKNOWLEDGE, 55)) {
                 mode = Mode.CLIENT;
@@ -100,7 +108,10 @@ final class Generator {
 
     private void openConsumer() {
         if (model.readers().size() < MAX_CONSUMERS) {
-            offer(new Step.OpenConsumer(++consumers, pick(model.sessions()), pick(sources), filter()));
+            Source source = pick(sources);
+            boolean noLocal = (source == Source.TOPIC || source == Source.DURABLE) && uses(Feature.NO_LOCAL, 50);
+            Filter filter = !noLocal ? filter() : uses(Feature.SELECTORS, 50) ? Filter.FOREIGN_RED : Filter.FOREIGN;
+            offer(new Step.OpenConsumer(++consumers, pick(model.sessions()), source, filter));
         }
     }
 
@@ -108,14 +119,14 @@ final class Generator {
         if (chance(12)) {
             offer(new Step.End(session, Ending.CLOSE));
         } else if (chance(model.mode(session) == Mode.AUTO ? 90 : 60)) {
-            offer(new Step.End(session, model.mode(session) == Mode.TRANSACTED ? Ending.COMMIT : Ending.ACKNOWLEDGE));
+            offer(new Step.End(session, model.mode(session).isTransacted() ? Ending.COMMIT : Ending.ACKNOWLEDGE));
         } else {
             giveBack(session);
         }
     }
 
     private void giveBack(int session) {
-        offer(new Step.End(session, model.mode(session) == Mode.TRANSACTED ? Ending.ROLLBACK : Ending.RECOVER));
+        offer(new Step.End(session, model.mode(session).isTransacted() ? Ending.ROLLBACK : Ending.RECOVER));
     }
 
     private void inspect(Source source) {
@@ -164,11 +175,11 @@ final class Generator {
         } else if (uses(Feature.DELIVERY_DELAY, 30)) {
             timing = chance(50) ? Timing.DELAYED_BRIEFLY : Timing.DELAYED_AN_HOUR;
         }
-        return new Note(++notes, group, color, priority, timing);
+        return new Note(++notes, group, color, priority, timing, uses(Feature.NO_LOCAL, 60));
     }
 
     private Filter filter() {
-        return uses(Feature.SELECTORS, 55) ? pick(List.of(Filter.values())) : Filter.NONE;
+        return uses(Feature.SELECTORS, 55) ? pick(Stream.of(Filter.values()).filter(each -> !each.noLocal()).toList()) : Filter.NONE;
     }
 
     private void offer(Step step) {

@@ -10,6 +10,8 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -17,15 +19,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.transaction.xa.XAException;
 import org.milena.jms.suites.judge.Note.Timing;
 import org.milena.jms.suites.judge.Program.Line;
 import org.milena.jms.suites.judge.Step.Ending;
+import org.milena.jms.suites.judge.Step.Mode;
 import org.milena.jms.suites.judge.Step.Target;
 import org.milena.testing.Wait;
 
 /**
- * Runs a program on a provider, in one thread and one connection. It waits only for messages that the model expects. Where none is expected it calls
- * {@code receiveNoWait}, so a slow machine can hide a surplus message from that step, but cannot fail it.
+ * Runs a program on a provider, in one thread and one connection, besides that of foreign messages. It waits only for messages that the model
+ * expects. Where none is expected it calls {@code receiveNoWait}, so a slow machine can hide a surplus message from that step, but cannot
+ * fail it.
  */
 final class Interpreter {
 
@@ -47,27 +52,32 @@ final class Interpreter {
     private final Duration patience;
     /** For the steps that name no session. */
     private final Session inspector;
+    private final Session foreign;
+    private final Map<Session, Branches> branches = new HashMap<>();
     private final Map<Integer, Session> sessions = new HashMap<>();
     private final Map<Integer, MessageConsumer> consumers = new HashMap<>();
     private final Map<Integer, Session> sessionsOfConsumers = new HashMap<>();
     private final Map<Session, Message> lastReceived = new HashMap<>();
 
-    private Interpreter(Provider provider, Names names, Connection connection, Duration patience) throws JMSException {
+    private Interpreter(Provider provider, Names names, Connection connection, Session foreign, Duration patience) throws JMSException {
+        this.foreign = foreign;
         this.provider = provider;
         this.names = names;
         this.connection = connection;
         this.patience = patience;
-        this.inspector = connection.createSession();
+        this.inspector = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
     }
 
     /** @param patience how long to wait for what must happen */
     static Optional<Difference> run(Provider provider, Program program, Duration patience) throws Exception {
         Names names = Names.fresh();
         provider.prepare(names, program);
-        try (Connection connection = provider.factory().createConnection()) {
+        boolean usesXa = program.lines().stream().anyMatch(line -> line.step() instanceof Step.OpenSession open && open.mode() == Mode.XA);
+        try (Connection connection = usesXa ? provider.xaFactory().createXAConnection() : provider.factory().createConnection();
+             Connection other = provider.factory().createConnection()) {
             connection.setClientID(names.clientId());
             connection.start();
-            return new Interpreter(provider, names, connection, patience).run(program);
+            return new Interpreter(provider, names, connection, other.createSession(), patience).run(program);
         } finally {
             provider.cleanUp(names);
         }
@@ -92,7 +102,7 @@ final class Interpreter {
     }
 
     /** Returns the messages that the step has seen. */
-    private List<String> execute(Line line) throws JMSException {
+    private List<String> execute(Line line) throws JMSException, XAException {
         Step step = line.step();
         if (step instanceof Step.Receive receive) {
             return receive(receive, !line.expected().isEmpty());
@@ -101,11 +111,11 @@ final class Interpreter {
         } else if (step instanceof Step.Empty empty) {
             return empty(empty, line.expected().size());
         } else if (step instanceof Step.OpenSession open) {
-            sessions.put(open.session(), connection.createSession(open.mode().value));
+            sessions.put(open.session(), openSession(open.mode()));
         } else if (step instanceof Step.End end) {
             end(sessions.get(end.session()), end.ending());
         } else if (step instanceof Step.Send send) {
-            send(sessions.get(send.session()), send.target(), send.note());
+            send(send.note().isForeign() ? foreign : sessions.get(send.session()), send.target(), send.note());
         } else if (step instanceof Step.OpenConsumer open) {
             consumers.put(open.consumer(), openConsumer(open));
             sessionsOfConsumers.put(open.consumer(), sessions.get(open.session()));
@@ -117,7 +127,20 @@ final class Interpreter {
         return List.of();
     }
 
-    private void end(Session session, Ending ending) throws JMSException {
+    private Session openSession(Mode mode) throws JMSException, XAException {
+        if (mode != Mode.XA) {
+            return connection.createSession(mode.isTransacted(), mode.value);
+        }
+        XASession session = ((XAConnection) connection).createXASession();
+        branches.put(session, new Branches(session));
+        return session;
+    }
+
+    private void end(Session session, Ending ending) throws JMSException, XAException {
+        if (branches.containsKey(session)) {
+            branches.get(session).end(ending);
+            return;
+        }
         switch (ending) {
             case COMMIT -> session.commit();
             case ROLLBACK -> session.rollback();
@@ -155,10 +178,12 @@ final class Interpreter {
         Session session = sessions.get(open.session());
         Destination destination = destination(open.source().target);
         String selector = open.filter().selector();
+        boolean noLocal = open.filter().noLocal();
         return switch (open.source()) {
-            case DURABLE -> session.createDurableConsumer((Topic) destination, names.subscription(open.source()), selector, false);
+            case DURABLE -> session.createDurableConsumer((Topic) destination, names.subscription(open.source()), selector, noLocal);
             case SHARED_DURABLE -> session.createSharedDurableConsumer((Topic) destination, names.subscription(open.source()), selector);
-            default -> session.createConsumer(destination, selector);
+            case SHARED -> session.createSharedConsumer((Topic) destination, names.subscription(open.source()), selector);
+            default -> session.createConsumer(destination, selector, noLocal);
         };
     }
 

@@ -3,13 +3,16 @@ package org.milena.jms.suites.judge;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnectionFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -22,6 +25,7 @@ import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.TopicContents;
 import org.milena.jms.MilenaConnectionFactory;
+import org.milena.jms.MilenaXAConnectionFactory;
 import org.milena.jms.suites.judge.Program.Line;
 import org.milena.jms.suites.judge.Step.Bin;
 import org.milena.jms.suites.judge.Step.Ending;
@@ -34,10 +38,14 @@ final class MilenaProvider implements Provider {
 
     private static final Caller OPERATOR = new Caller("judge", Caller.Origin.APPLICATION, null);
     private static final int PAGE_RECORDS = 1_000;
+    /** What a new queue has by default, and a subscription only if it is set. */
+    private static final List<AlterConfigOp> LIKE_A_QUEUE = Stream.of("milena.share.priority.enable", "milena.share.key.order.pass.delayed.enable")
+            .map(name -> new AlterConfigOp(new ConfigEntry(name, "true"), AlterConfigOp.OpType.SET)).toList();
 
     private final EmbeddedBroker broker;
     private final Admin admin;
     private final MilenaConnectionFactory factory;
+    private final MilenaXAConnectionFactory xaFactory;
     /** Creates queues, so that the programs' factory does not remember them as they were before their configuration. */
     private final MilenaConnectionFactory creator;
 
@@ -47,13 +55,14 @@ final class MilenaProvider implements Provider {
                 Map.of("group.share.delivery.count.limit", limit, "group.share.max.delivery.count.limit", limit));
         broker.delayMarkers(0);
         admin = Admin.create(broker.properties());
-        factory = newFactory();
-        creator = newFactory();
+        factory = configure(new MilenaConnectionFactory(broker.bootstrap()));
+        xaFactory = configure(new MilenaXAConnectionFactory(broker.bootstrap()));
+        xaFactory.setResourceManager("judge");
+        creator = configure(new MilenaConnectionFactory(broker.bootstrap()));
     }
 
-    private MilenaConnectionFactory newFactory() {
+    private static <T extends MilenaConnectionFactory> T configure(T created) {
         String timeoutMs = String.valueOf(Wait.TIMEOUT.toMillis());
-        MilenaConnectionFactory created = new MilenaConnectionFactory(broker.bootstrap());
         created.setClientProperties(Map.of("delivery.timeout.ms", timeoutMs, "request.timeout.ms", timeoutMs));
         created.setTransactionTimeoutMs((int) Wait.TIMEOUT.toMillis());
         return created;
@@ -62,6 +71,11 @@ final class MilenaProvider implements Provider {
     @Override
     public ConnectionFactory factory() {
         return factory;
+    }
+
+    @Override
+    public XAConnectionFactory xaFactory() {
+        return xaFactory;
     }
 
     @Override
@@ -81,7 +95,10 @@ final class MilenaProvider implements Provider {
 
     /** The provider waits only a short time for a commit's markers, and not at all for an automatic acknowledgement. */
     @Override
-    public void settle(Names names, Line line, Session session, Duration patience) {
+    public void settle(Names names, Line line, Session session, Duration patience) throws Exception {
+        if (line.step() instanceof Step.OpenConsumer open && !open.source().isQueue() && open.source() != Source.TOPIC) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group(names, open.source())), LIKE_A_QUEUE)).all().get();
+        }
         if (line.step() instanceof Step.End end && end.ending() == Ending.COMMIT) {
             TopicContents.awaitMarkers(admin);
         }
@@ -98,15 +115,25 @@ final class MilenaProvider implements Provider {
 
     private Map<String, List<State>> statesByGroup(Names names, Source source) throws Exception {
         String topic = names.of(source.target);
-        String group = source.isQueue() ? topic : names.clientId() + ":jms-durable:" + names.subscription(source);
         List<UnfinishedRecord> records = broker.broker().operations().shareGroups()
-                .unfinishedRecords(OPERATOR, group, new PartitionName(topic, 0), 0, PAGE_RECORDS).toCompletableFuture().get().records();
-        return records.stream().filter(record -> record.key() != null).collect(Collectors.groupingBy(
+                .unfinishedRecords(OPERATOR, group(names, source), new PartitionName(topic, 0), 0, PAGE_RECORDS).toCompletableFuture().get()
+                .records();
+        return records.stream().filter(record -> record.key() != null && !isDelayedLong(record)).collect(Collectors.groupingBy(
                 record -> new String(record.key(), StandardCharsets.UTF_8), Collectors.mapping(UnfinishedRecord::state, Collectors.toList())));
+    }
+
+    private static boolean isDelayedLong(UnfinishedRecord record) {
+        return record.due() != null && record.due().isAfter(Instant.now().plus(Duration.ofMinutes(1)));
+    }
+
+    private static String group(Names names, Source source) {
+        return source.isQueue() ? names.of(source.target)
+                : names.clientId() + (source.isDurable() ? ":jms-durable:" : ":jms-shared:") + names.subscription(source);
     }
 
     @Override
     public void close() {
+        xaFactory.close();
         factory.close();
         creator.close();
         admin.close();

@@ -1,6 +1,5 @@
 package org.milena.jms.suites.judge;
 
-import jakarta.jms.Message;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -10,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.milena.jms.suites.judge.Backlog.Entry;
 import org.milena.jms.suites.judge.Backlog.Reader;
 import org.milena.jms.suites.judge.Note.Timing;
+import org.milena.jms.suites.judge.Pair.Trait;
 import org.milena.jms.suites.judge.Program.Line;
 import org.milena.jms.suites.judge.Step.Bin;
 import org.milena.jms.suites.judge.Step.Ending;
@@ -39,15 +40,16 @@ import org.milena.jms.suites.judge.Step.Target;
  * <li>A {@code receiveNoWait} that finds a message, on Artemis: see {@link ArtemisProvider#receivesWithoutWaiting}. It is a {@code receive} there.
  * <li>A message that expires or is selected while one of a higher priority waits, or that overtakes after a receive. Artemis may then overlook the
  *     higher priority, against its manual. Such a program runs only on Milena.
- * <li>Priority on a topic. It overtakes only in Milena's queues, and the specification does not require it.
+ * <li>Priority for a plain subscriber. It does not overtake in Milena, and the specification does not require it. Such a program runs only on Milena.
  * <li>The order in a browser with mixed priorities, and in the queues of dead letters and expired messages. It is not specified.
- * <li>A delayed message among others. Artemis puts it first when it is due, and Milena in its place, where it also holds up its group. So it has no
- *     group, and is either due in an hour or alone in its queue.
+ * <li>A delayed message among others. Artemis puts it first when it is due, and Milena in its place, or behind its group. So it is either due
+ *     in an hour or alone in its queue.
  * <li>A subscription that begins or ends between a send and its commit. Artemis routes at the send, and Milena at the commit.
  * <li>The end of a subscription whose messages a session holds. The specification calls that an error.
  * <li>Another selector for a shared durable subscription. Artemis refuses it, although the specification says to replace the subscription.
  * <li>Dead letters of a plain subscriber, and the expiry queue of a topic. In Milena, a plain subscriber has neither.
- * <li>A group's message that a durable subscription drops. Milena's client drops it, and other groups may overtake meanwhile.
+ * <li>The end of a shared subscription that is not durable, right after a dead letter. Milena may not have written that yet.
+ * <li>A second such subscription with the same name. Artemis may delete it with the first, so the program runs only on Milena.
  * </ol>
  */
 final class Model {
@@ -66,6 +68,8 @@ final class Model {
     private final Map<Integer, Reader> readers = new TreeMap<>();
     private final List<Backlog> backlogs = new ArrayList<>(
             List.of(new Backlog(Source.QUEUE_1, Filter.NONE), new Backlog(Source.QUEUE_2, Filter.NONE)));
+    /** Including the subscriptions that have ended. */
+    private final List<Backlog> allBacklogs = new ArrayList<>(backlogs);
     private final Map<Step.Empty, List<String>> bins = new HashMap<>();
     private final Set<Target> sentTo = EnumSet.noneOf(Target.class);
     private final List<Line> lines = new ArrayList<>();
@@ -142,7 +146,7 @@ final class Model {
             return false;
         }
         sentTo.add(send.target());
-        if (session.mode == Mode.TRANSACTED) {
+        if (session.mode.isTransacted() && !send.note().isForeign()) {
             session.uncommitted.add(send);
         } else {
             publish(send);
@@ -152,23 +156,22 @@ final class Model {
 
     private boolean hasFixedResult(Step.Send send, Mode mode) {
         Note note = send.note();
-        if (note.isDelayed() && note.group() != null) {
+        if (note.isExpired() && note.group() != null && !features.contains(Feature.EXPIRY_WITHOUT_CONSUMER)) {
             return false;
         }
         if (send.target() == Target.TOPIC) {
-            return note.priority() == Message.DEFAULT_PRIORITY && note.timing() != Timing.DELAYED_BRIEFLY
-                    && backlogsOf(Target.TOPIC).filter(each -> each.source.isDurable() && each.drops(note))
-                            .allMatch(each -> note.group() == null && canDropOneMore(each));
+            return note.timing() != Timing.DELAYED_BRIEFLY
+                    && backlogsOf(Target.TOPIC).filter(each -> each.source != Source.TOPIC && each.drops(note)).allMatch(this::canDropOneMore);
         }
         Backlog queue = backlogsOf(send.target()).findFirst().orElseThrow();
         if (queue.hasBriefDelay()) {
             return false;
         }
         if (note.isExpired()) {
-            return canDropOneMore(queue) && (note.group() == null || features.contains(Feature.EXPIRY_WITHOUT_CONSUMER));
+            return canDropOneMore(queue);
         }
         boolean alone = queue.entries.isEmpty() && uncommitted(send.target()).findAny().isEmpty();
-        return note.timing() != Timing.DELAYED_BRIEFLY || (alone && mode != Mode.TRANSACTED);
+        return note.timing() != Timing.DELAYED_BRIEFLY || (alone && !mode.isTransacted());
     }
 
     private boolean canDropOneMore(Backlog backlog) {
@@ -178,8 +181,10 @@ final class Model {
     private void publish(Step.Send send) {
         runsOnArtemis &= backlogsOf(send.target()).noneMatch(backlog -> backlog.overtakesAfterReceive(send.note()));
         backlogsOf(send.target()).forEach(backlog -> backlog.add(send.note()));
-        if (send.note().isExpired() && send.target() != Target.TOPIC) {
-            bin(Bin.EXPIRED, send.target()).add("m" + send.note().number());
+        if (send.note().isExpired()) {
+            if (send.target() != Target.TOPIC) {
+                bin(Bin.EXPIRED, send.target()).add("m" + send.note().number());
+            }
             Stream<Note> others = Stream.concat(backlogsOf(send.target()).flatMap(Backlog::waiting).map(entry -> entry.note),
                     uncommitted(send.target()).map(Step.Send::note));
             runsOnArtemis &= others.noneMatch(other -> other.priority() > send.note().priority());
@@ -197,7 +202,7 @@ final class Model {
             return false;
         }
         Backlog backlog = open.source() == Source.TOPIC ? null : find(open.source()).orElse(null);
-        boolean subscribes = backlog == null || (open.source().isDurable() && backlog.filter != open.filter());
+        boolean subscribes = backlog == null || (!open.source().isQueue() && backlog.filter != open.filter());
         if (subscribes) {
             if (!canChangeSubscription(backlog) || (backlog != null && backlog.source == Source.SHARED_DURABLE)) {
                 return false;
@@ -205,6 +210,8 @@ final class Model {
             backlogs.remove(backlog);
             backlog = new Backlog(open.source(), open.filter());
             backlogs.add(backlog);
+            runsOnArtemis &= open.source() != Source.SHARED || allBacklogs.stream().noneMatch(earlier -> earlier.source == Source.SHARED);
+            allBacklogs.add(backlog);
         } else if (open.source() == Source.DURABLE && backlog.hasReaders()) {
             return false;
         }
@@ -227,17 +234,22 @@ final class Model {
 
     private boolean closeConsumer(Step.CloseConsumer close) {
         Reader reader = readers.get(close.consumer());
-        if (reader == null) {
+        if (reader == null || !mayClose(reader)) {
             return false;
         }
         close(reader);
         return accept(close);
     }
 
+    private boolean mayClose(Reader reader) {
+        return reader.backlog().source != Source.SHARED || reader.backlog().held().noneMatch(entry -> entry.holder.equals(reader))
+                && (finishing || bin(Bin.DEAD_LETTERS, Target.TOPIC).isEmpty());
+    }
+
     private void close(Reader reader) {
         readers.remove(reader.number());
         reader.backlog().close(reader);
-        if (reader.backlog().source == Source.TOPIC) {
+        if (!reader.backlog().source.isQueue() && !reader.backlog().source.isDurable() && !reader.backlog().hasReaders()) {
             backlogs.remove(reader.backlog());
         }
     }
@@ -264,7 +276,7 @@ final class Model {
         // A plain subscriber's receiveNoWait gives up after a time.
         boolean isThere = backlog.source != Source.TOPIC && !backlog.mayReadAhead() && !backlog.hasBriefDelay();
         runsOnArtemis &= backlog.waiting().noneMatch(other -> other.note.priority() > entry.note.priority());
-        backlog.delivered(entry, reader);
+        backlog.delivered(entry, reader, mode(reader.session()));
         if (mode(reader.session()) == Mode.AUTO) {
             backlog.entries.remove(entry);
         }
@@ -310,6 +322,9 @@ final class Model {
         if (!isLegal(end.ending(), session.mode, held) || (!consumes && !held.stream().allMatch(this::mayReturn))) {
             return false;
         }
+        if (end.ending() == Ending.CLOSE && !readers().stream().filter(reader -> reader.session() == end.session()).allMatch(this::mayClose)) {
+            return false;
+        }
         for (Entry entry : held) {
             Backlog backlog = entry.holder.backlog();
             entry.holder = null;
@@ -317,6 +332,7 @@ final class Model {
                 backlog.entries.remove(entry);
             } else if (entry.deliveries == DELIVERY_LIMIT) {
                 backlog.entries.remove(entry);
+                backlog.traits.add(Trait.DEAD_LETTER);
                 bin(Bin.DEAD_LETTERS, backlog.source.target).add("m" + entry.note.number());
             }
         }
@@ -333,9 +349,9 @@ final class Model {
 
     private static boolean isLegal(Ending ending, Mode mode, List<Entry> held) {
         return switch (ending) {
-            case COMMIT, ROLLBACK -> mode == Mode.TRANSACTED;
+            case COMMIT, ROLLBACK -> mode.isTransacted();
             case ACKNOWLEDGE -> mode == Mode.CLIENT && !held.isEmpty();
-            case RECOVER -> mode != Mode.TRANSACTED;
+            case RECOVER -> !mode.isTransacted();
             case CLOSE -> true;
         };
     }
@@ -348,11 +364,15 @@ final class Model {
     // ---- what is left
 
     private Program finish() {
+        Set<Pair> pairs = allBacklogs.stream().flatMap(Pair::in).collect(Collectors.toSet());
         finishing = true;
         for (Reader reader : readers()) {
-            if (reader.backlog().source == Source.TOPIC) {
+            if (reader.backlog().source == Source.TOPIC || reader.backlog().source == Source.SHARED) {
                 receiveAll(reader.number());
             }
+        }
+        if (find(Source.SHARED).isPresent() && !bin(Bin.DEAD_LETTERS, Target.TOPIC).isEmpty()) {
+            apply(new Step.Empty(Bin.DEAD_LETTERS, Target.TOPIC));
         }
         sessions().forEach(this::closeSession);
         int number = FIRST_FINAL_NUMBER;
@@ -373,12 +393,12 @@ final class Model {
                 apply(new Step.Empty(Bin.EXPIRED, target));
             }
         }
-        return new Program(List.copyOf(lines), runsOnArtemis);
+        return new Program(List.copyOf(lines), runsOnArtemis, pairs);
     }
 
     private void closeSession(int session) {
         if (!apply(new Step.End(session, Ending.CLOSE))) {
-            apply(new Step.End(session, mode(session) == Mode.TRANSACTED ? Ending.COMMIT : Ending.ACKNOWLEDGE));
+            apply(new Step.End(session, mode(session).isTransacted() ? Ending.COMMIT : Ending.ACKNOWLEDGE));
             apply(new Step.End(session, Ending.CLOSE));
         }
     }

@@ -5,11 +5,12 @@ import jakarta.jms.Message;
 /**
  * A message that a program sends.
  *
- * @param number its body, which is unique in the program
- * @param group  null for none
- * @param color  a property for selectors; null for none
+ * @param number    its body, which is unique in the program
+ * @param group     null for none
+ * @param color     a property for selectors; null for none
+ * @param isForeign whether another connection sends it
  */
-record Note(int number, String group, String color, int priority, Timing timing) {
+record Note(int number, String group, String color, int priority, Timing timing, boolean isForeign) {
 
     /** The time to live or the delivery delay. */
     enum Timing {
@@ -27,6 +28,7 @@ record Note(int number, String group, String color, int priority, Timing timing)
     @Override
     public String toString() {
         return "m" + number + (group == null ? "" : " group=" + group) + (color == null ? "" : " color=" + color)
-                + (priority == Message.DEFAULT_PRIORITY ? "" : " priority=" + priority) + (timing == Timing.PLAIN ? "" : " " + timing);
+                + (priority == Message.DEFAULT_PRIORITY ? "" : " priority=" + priority) + (timing == Timing.PLAIN ? "" : " " + timing)
+                + (isForeign ? " foreign" : "");
     }
 }

@@ -2,6 +2,7 @@ package org.milena.jms.suites.judge;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.milena.jms.suites.judge.Step.Source;
 
@@ -9,8 +10,9 @@ import org.milena.jms.suites.judge.Step.Source;
  * Steps with their predicted results.
  *
  * @param runsOnArtemis false if Artemis would give another result, for a reason that {@link Model} lists
+ * @param pairs         the features that meet in it
  */
-record Program(List<Line> lines, boolean runsOnArtemis) {
+record Program(List<Line> lines, boolean runsOnArtemis, Set<Pair> pairs) {
 
     /**
      * A step and its result.

@@ -2,6 +2,7 @@ package org.milena.jms.suites.judge;
 
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnectionFactory;
 import java.time.Duration;
 import org.milena.jms.suites.judge.Program.Line;
 
@@ -9,6 +10,8 @@ import org.milena.jms.suites.judge.Program.Line;
 interface Provider extends AutoCloseable {
 
     ConnectionFactory factory();
+
+    XAConnectionFactory xaFactory();
 
     default boolean canRun(Program program) {
         return true;

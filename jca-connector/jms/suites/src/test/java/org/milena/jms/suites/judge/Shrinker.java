@@ -71,10 +71,10 @@ final class Shrinker {
         }
         if (step instanceof Step.Send send) {
             Note note = send.note();
-            return List.of(new Note(note.number(), null, note.color(), note.priority(), note.timing()),
-                            new Note(note.number(), note.group(), null, note.priority(), note.timing()),
-                            new Note(note.number(), note.group(), note.color(), Message.DEFAULT_PRIORITY, note.timing()),
-                            new Note(note.number(), note.group(), note.color(), note.priority(), Timing.PLAIN))
+            return List.of(new Note(note.number(), null, note.color(), note.priority(), note.timing(), note.isForeign()),
+                            new Note(note.number(), note.group(), null, note.priority(), note.timing(), note.isForeign()),
+                            new Note(note.number(), note.group(), note.color(), Message.DEFAULT_PRIORITY, note.timing(), note.isForeign()),
+                            new Note(note.number(), note.group(), note.color(), note.priority(), Timing.PLAIN, note.isForeign()))
                     .stream().<Step>map(each -> new Step.Send(send.session(), send.target(), each)).toList();
         }
         return List.of();

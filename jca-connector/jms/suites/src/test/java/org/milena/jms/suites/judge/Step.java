@@ -13,7 +13,8 @@ sealed interface Step {
 
     /** What a consumer reads. */
     enum Source {
-        QUEUE_1(Target.QUEUE_1), QUEUE_2(Target.QUEUE_2), TOPIC(Target.TOPIC), DURABLE(Target.TOPIC), SHARED_DURABLE(Target.TOPIC);
+        QUEUE_1(Target.QUEUE_1), QUEUE_2(Target.QUEUE_2), TOPIC(Target.TOPIC), DURABLE(Target.TOPIC), SHARED_DURABLE(Target.TOPIC),
+        SHARED(Target.TOPIC);
 
         final Target target;
 
@@ -32,12 +33,18 @@ sealed interface Step {
 
     /** A session's mode. */
     enum Mode {
-        AUTO(Session.AUTO_ACKNOWLEDGE), CLIENT(Session.CLIENT_ACKNOWLEDGE), TRANSACTED(Session.SESSION_TRANSACTED);
+        AUTO(Session.AUTO_ACKNOWLEDGE), CLIENT(Session.CLIENT_ACKNOWLEDGE), TRANSACTED(Session.SESSION_TRANSACTED),
+        /** It is always in a branch, which commits in two phases. */
+        XA(Session.SESSION_TRANSACTED);
 
         final int value;
 
         Mode(int value) {
             this.value = value;
+        }
+
+        boolean isTransacted() {
+            return value == Session.SESSION_TRANSACTED;
         }
     }
 

@@ -22,11 +22,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,6 +44,7 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Header;
 import org.milena.broker.api.operation.RecordOperations.NewRecord;
+import org.milena.broker.api.operation.RecordOperations.RecordQuery;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.common.DeadLetterHeaders;
 import org.milena.testing.Wait;
@@ -228,6 +233,23 @@ class ReplayTest {
         assertThat(report.state()).isEqualTo(State.SCATTERED);
         assertThat(report.closed()).isGreaterThan(5_000).isEqualTo(before - topic.count(cause("A")).open());
         assertThat(topic.run(DISCARD, NONE)).returns(State.DONE, Report::state).returns(20_000 - report.closed(), Report::closed);
+    }
+
+    @Test
+    void aSubscriptionsDeadLetterIsReplayedForItAloneAndStaysIfItHasEnded() {
+        topic.write(List.of(topic.letter(0, "a", "group", "audit:jms-durable"), topic.letter(0, "b", "group", "gone:jms-durable")));
+        try (Admin admin = Admin.create(broker.properties())) {
+            Wait.until("a replay before the broker removes the configs, which have no group", () -> {
+                admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "audit:jms-durable"),
+                        List.of(new AlterConfigOp(new ConfigEntry("milena.jms.topic", topic.original), AlterConfigOp.OpType.SET)))).all().get();
+                return topic.run(REPLAY, NONE).closed() == 1;
+            });
+        }
+
+        assertThat(topic.run(REPLAY, NONE).problem()).contains("no longer exists");
+        assertThat(topic.open()).containsExactly("b");
+        assertThat(Await.result(topic.sources.records().read(ANNA, new RecordQuery(topic.original, 1, 0, 10, false))).records().get(0).headers())
+                .extracting(header -> header.name() + "=" + new String(header.value(), UTF_8)).containsExactly("JMS_MilenaOnlyGroup=audit:jms-durable");
     }
 
     @Test

@@ -9,10 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.log.PartitionLog;
 
 /** Single scenarios that {@link DamageSimulation} meets rarely, or never because they need an operator. */
@@ -87,6 +92,24 @@ class DamagedReplicaTest {
         startAcceptingLoss(leader);
 
         assertAllReplicasHave("first", "third", "fourth");
+    }
+
+    /** No follower can get past the damage, so none would ever be in sync again. */
+    @Test
+    void aLeaderThatIsAloneInTheIsrAndDamagedInItsLastRecordsYieldsToAnEligibleReplica() {
+        cluster.node(3).kill();
+        advance(60);
+        stop(cluster.node(2));
+        advance(5);
+        assertThat(topics.state(TOPIC).eligible()).containsExactly(2);
+        topics.leader(TOPIC).append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(Utils.utf8("uncommitted"))).buffer(),
+                AppendOrigin.CLIENT, 1, error -> { });
+        String content = new String(cluster.node(1).disk().content(SEGMENT), StandardCharsets.ISO_8859_1);
+        cluster.node(1).disk().corrupt(SEGMENT, content.replace("uncommitted", "unkommitted").getBytes(StandardCharsets.ISO_8859_1));
+        cluster.node(2).start();
+        cluster.node(3).start();
+        advance(30);
+        assertAllReplicasHave("first", "second", "third");
     }
 
     /** It restarts before the others notice, and may be the controller. */

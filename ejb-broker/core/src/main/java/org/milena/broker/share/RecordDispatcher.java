@@ -8,6 +8,8 @@ import static org.milena.broker.share.RecordState.FINISHED;
 import static org.milena.protocol.jms.JmsFields.DEFAULT_PRIORITY;
 import static org.milena.protocol.jms.JmsFields.MAX_PRIORITY;
 
+import java.util.Iterator;
+import java.util.function.Consumer;
 import org.milena.broker.config.ShareGroupConfig;
 import org.milena.broker.group.share.state.StateRange;
 import org.milena.broker.share.WaitingRecords.Stage;
@@ -85,7 +87,17 @@ final class RecordDispatcher {
         return fetcher.selector() == null ? null : waiting.cursors.of(fetcher.member(), fetcher.selector(), waiting.size(), nowMs);
     }
 
-    /** See {@link WaitingFetches#takeFirst}. Fetches without a selector are alike, and so are those for which one index has nothing. */
+    /** Visits the members whose {@link #kindOfWork} may have changed since the last call. */
+    void takeMembersWithNews(Consumer<String> visitor) {
+        for (Iterator<String> members = waiting.membersWithNews.iterator(); members.hasNext(); members.remove()) {
+            visitor.accept(members.next());
+        }
+    }
+
+    /**
+     * The same object for fetches that have the same work: those without a selector, and those for which one index has nothing. Null for a fetch that
+     * may have work of its own.
+     */
     Object kindOfWork(Fetcher fetcher) {
         if (!fetcher.awaited().isEmpty() || records.followed.hasOffers(fetcher)) {
             return null;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.milena.protocol.selector.Equality;
 import org.milena.protocol.selector.Selector;
@@ -18,13 +19,18 @@ final class SelectorCursors {
 
     private final OffsetTable ready;
     private final Priorities priorities;
+    private final Consumer<String> onNews;
     private final Map<String, SelectorCursor> byMember = new HashMap<>();
     /** Those that examine every ready record. */
     private final Set<SelectorCursor> unindexed = new HashSet<>();
     private final Map<String, SelectorIndex> indexes = new HashMap<>();
 
-    /** @param ready a live view, which this class does not change */
-    SelectorCursors(OffsetTable ready, Priorities priorities) {
+    /**
+     * @param ready  a live view, which this class does not change
+     * @param onNews receives a member whose index has got a candidate for it, or that has lost its cursor
+     */
+    SelectorCursors(OffsetTable ready, Priorities priorities, Consumer<String> onNews) {
+        this.onNews = onNews;
         this.ready = ready;
         this.priorities = priorities;
     }
@@ -39,7 +45,7 @@ final class SelectorCursors {
             if (cursor.value == null) {
                 unindexed.add(cursor);
             } else {
-                cursor.value.add(cursor);
+                cursor.value.add(member, cursor);
             }
         }
         cursor.lastUsedMs = nowMs;
@@ -55,7 +61,7 @@ final class SelectorCursors {
             return null;
         }
         if (indexes.size() < MAX_INDEXES && waiting <= MAX_INDEXED_RECORDS / 2) {
-            indexes.computeIfAbsent(equality.name(), name -> new SelectorIndex(ready));
+            indexes.computeIfAbsent(equality.name(), name -> new SelectorIndex(ready, onNews));
         }
         SelectorIndex index = indexes.get(equality.name());
         return index == null ? null : index.value(equality.hash());
@@ -102,7 +108,8 @@ final class SelectorCursors {
     void drop(String member) {
         SelectorCursor cursor = byMember.remove(member);
         if (cursor != null && !unindexed.remove(cursor)) {
-            cursor.value.remove(cursor);
+            cursor.value.remove(member);
+            onNews.accept(member);
         }
     }
 

@@ -3,10 +3,9 @@ package org.milena.broker.share;
 import static org.milena.broker.share.OffsetTable.NONE;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.milena.protocol.selector.Equality;
 
 /**
@@ -25,7 +24,8 @@ final class SelectorIndex {
         private final long hash;
         /** May include records that wait for a transaction again. */
         private final TreeSet<Long> offsets = new TreeSet<>();
-        private final Set<SelectorCursor> cursors = new HashSet<>();
+        /** By member. */
+        private final Map<String, SelectorCursor> cursors = new HashMap<>(2);
 
         private Value(long hash) {
             this.hash = hash;
@@ -53,13 +53,20 @@ final class SelectorIndex {
             return offset == null ? NONE : offset;
         }
 
-        void add(SelectorCursor cursor) {
-            cursors.add(cursor);
+        void add(String member, SelectorCursor cursor) {
+            cursors.put(member, cursor);
         }
 
-        void remove(SelectorCursor cursor) {
-            cursors.remove(cursor);
+        void remove(String member) {
+            cursors.remove(member);
             dropIfUnused();
+        }
+
+        private void tellCursors(long offset) {
+            cursors.forEach((member, cursor) -> {
+                cursor.becameReady(offset);
+                onCandidate.accept(member);
+            });
         }
 
         private void dropIfUnused() {
@@ -70,6 +77,7 @@ final class SelectorIndex {
     }
 
     private final OffsetTable ready;
+    private final Consumer<String> onCandidate;
     /** Of the waiting records that have been read. */
     private final OffsetTable hashes = new OffsetTable(1);
     /** Records that have become ready without a hash. */
@@ -78,8 +86,12 @@ final class SelectorIndex {
     private final Value any = new Value(Equality.ANY);
     long lastUsedMs;
 
-    /** @param ready a live view, which the index does not change */
-    SelectorIndex(OffsetTable ready) {
+    /**
+     * @param ready       a live view, which the index does not change
+     * @param onCandidate receives the members for which a record has become ready
+     */
+    SelectorIndex(OffsetTable ready, Consumer<String> onCandidate) {
+        this.onCandidate = onCandidate;
         this.ready = ready;
         for (long offset = ready.next(0); offset != NONE; offset = ready.next(offset + 1)) {
             unread.add(offset);
@@ -114,11 +126,11 @@ final class SelectorIndex {
         long hash = hashes.get(offset, 1);
         if (hash == Equality.ANY) {
             any.offsets.add(offset);
-            values.values().forEach(value -> value.cursors.forEach(cursor -> cursor.becameReady(offset)));
+            values.values().forEach(value -> value.tellCursors(offset));
         } else if (hash != Equality.NONE) {
             Value value = value(hash);
             value.offsets.add(offset);
-            value.cursors.forEach(cursor -> cursor.becameReady(offset));
+            value.tellCursors(offset);
         }
     }
 

@@ -407,7 +407,7 @@ public final class SharePartition {
             view(); // The grace for markers also runs while no fetch waits.
         }
         records.unfinished().expiry.removeExpired(nowMs, config.get().maxRecordLocks());
-        Runnable fetch = fetches.isEmpty() ? null : fetches.takeFirst(records.dispatcher()::kindOfWork, this::isDeliverable);
+        Runnable fetch = fetches.takeFirst(records.dispatcher(), this::isDeliverable);
         if (fetch != null) {
             work.add(fetch);
         }

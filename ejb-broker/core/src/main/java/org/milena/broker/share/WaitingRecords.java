@@ -3,7 +3,9 @@ package org.milena.broker.share;
 import static org.milena.broker.share.OffsetTable.NONE;
 
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.milena.broker.group.share.state.StateRange;
 
@@ -45,7 +47,9 @@ final class WaitingRecords {
     private final OffsetTable delayed = new OffsetTable(1);
     private final OffsetTable ready = new OffsetTable(1);
     final Priorities priorities = new Priorities(ready);
-    final SelectorCursors cursors = new SelectorCursors(ready, priorities);
+    /** See {@link RecordDispatcher#takeMembersWithNews}. */
+    final Set<String> membersWithNews = new LinkedHashSet<>();
+    final SelectorCursors cursors = new SelectorCursors(ready, priorities, membersWithNews::add);
     private final OffsetTable.Visitor uncount = (offset, value) -> count(value, -1);
     private int size;
     private int redeliveries;

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.config.Proves;
 import org.milena.broker.config.QueueOptions;
 import org.milena.broker.share.WaitingStatistics;
@@ -107,6 +109,23 @@ class QueueOptionsTest {
         queue.append(Compression.gzip().build(), record("second", "JMSPriority", 5), record("first", "JMSPriority", 9));
 
         assertThat(keysUpTo(queue, "last")).containsExactly("first", "second", "plain", "malformed", "last");
+    }
+
+    @Test
+    @Proves(QueueOptions.PASS_DELAYED)
+    void aKeyPassesARecordThatIsNotDueWhichThenWaitsForItsTurn() throws Exception {
+        ShareQueue queue = new ShareQueue(broker, admin, QueueOptions.KEY_ORDER, "true", QueueOptions.DELAYED_DELIVERY, "true",
+                QueueOptions.PASS_DELAYED, "true");
+        queue.append(Compression.NONE, record("a", DeliveryTime.HEADER, NEXT_MONTH), record("a"), record("a"));
+        try (ShareWire member = queue.member()) {
+            assertThat(member.take(10)).isEqualTo("1-1x1");
+            broker.broker().operations().shareGroups().deliverNow(new Caller("anna", Caller.Origin.CONSOLE, null), queue.name,
+                    new PartitionName(queue.name, 0), 0).toCompletableFuture().get();
+            member.acknowledge(1, 1, ACCEPT);
+            assertThat(member.take(10)).isEqualTo("2-2x1");
+            member.acknowledge(2, 2, ACCEPT);
+            assertThat(member.take(10)).isEqualTo("0-0x1");
+        }
     }
 
     @Test

@@ -248,7 +248,11 @@ final class SimQueue {
         }
         for (TopicPartition partition : PARTITIONS) {
             for (Job job : jobs.get(partition.partition())) {
-                await.accept("the share group to pass " + job + " of " + partition + " with " + options, () -> hasPassed(partition, job.offset()));
+                while (!hasPassed(partition, job.offset())) { // As in awaitDue, each finished job restarts the timeout.
+                    long before = unfinished(partition, jobs.get(partition.partition()));
+                    await.accept("the share group to pass " + job + " of " + partition + " with " + options,
+                            () -> hasPassed(partition, job.offset()) || unfinished(partition, jobs.get(partition.partition())) < before);
+                }
             }
         }
         endBranches(await);

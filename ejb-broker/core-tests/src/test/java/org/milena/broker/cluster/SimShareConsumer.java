@@ -166,7 +166,8 @@ final class SimShareConsumer {
             request.forgottenTopicsData().add(new ForgottenTopic().setTopicId(queue.topicId).setPartitions(List.of(1 - partition.partition())));
         }
         if (colours != null) {
-            String selector = colours.stream().sorted().collect(Collectors.joining("', '", "colour IN ('", "')"));
+            String selector = colours.size() == 1 ? "colour = '" + colours.iterator().next() + "'" // which has an index
+                    : colours.stream().sorted().collect(Collectors.joining("', '", "colour IN ('", "')"));
             request.unknownTaggedFields().add(new RawTaggedField(PrivateAcknowledgeTypes.SELECTOR_TAG, Utils.utf8(selector)));
         }
         if (follows) {

@@ -22,7 +22,10 @@ final class ForeignMessages {
     }
 
     static MilenaMessage copy(Message foreign) throws JMSException {
-        MilenaMessage own = copyBody(foreign);
+        return copyFieldsAndProperties(foreign, copyBody(foreign));
+    }
+
+    static MilenaMessage copyFieldsAndProperties(Message foreign, MilenaMessage own) throws JMSException {
         own.setJMSMessageID(foreign.getJMSMessageID());
         own.setJMSTimestamp(foreign.getJMSTimestamp());
         own.setJMSReplyTo(foreign.getJMSReplyTo());

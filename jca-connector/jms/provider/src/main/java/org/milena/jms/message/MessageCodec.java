@@ -28,6 +28,20 @@ public final class MessageCodec {
         return RecordEncoder.encode(message instanceof MilenaMessage own ? own : ForeignMessages.copy(message), topic);
     }
 
+    /** Returns a copy of another provider's message, whose fields can be changed before it is encoded. */
+    public static MilenaMessage copy(Message foreign) throws JMSException {
+        return ForeignMessages.copy(foreign);
+    }
+
+    /**
+     * Like {@link #copy}, for an object message whose body must not be deserialized. The copy is only for {@link #encode}.
+     *
+     * @param serialized the body; null for a null object
+     */
+    public static MilenaMessage copyWithSerializedObject(Message foreign, byte[] serialized) throws JMSException {
+        return ForeignMessages.copyFieldsAndProperties(foreign, new MilenaObjectMessage(null, serialized));
+    }
+
     /** Returns a read-only message. It never fails: if the record is damaged or malformed, the affected getters of the message throw. */
     public static MilenaMessage decode(ConsumedRecord record, MessageOrigin origin) {
         return new RecordDecoder(record, origin).decode();

@@ -7,7 +7,7 @@
   <name>Milena: bin/milena jms-provider</name>
   <description>The command that makes Milena the default Jakarta Messaging provider of a WildFly or Payara.</description>
   <properties>
-    <milena.first-tier-only>true</milena.first-tier-only>
+    <version.artemis>2.43.0</version.artemis>
     <version.wildfly-core>31.0.3.Final</version.wildfly-core>
   </properties>
   <dependencies>
@@ -51,7 +51,34 @@
       <groupId>org.jboss.msc</groupId><artifactId>jboss-msc</artifactId><version>1.5.6.Final</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>test</scope></dependency>
+    <!-- for the package that moves messages, which runs with the adapter's archive and the server's own Artemis -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-jms-ra</artifactId><version>${project.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-server</artifactId><version>${version.artemis}</version><scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>org.jgroups</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.github.ben-manes.caffeine</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-kqueue</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${version.artemis}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
+    <!-- Netty's BOM gives its native TLS libraries the scope runtime, so they would be packaged. -->
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-broker-core</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.milena</groupId><artifactId>milena-embedded-broker</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.jboss.ejb3</groupId><artifactId>jboss-ejb3-ext-api</artifactId><version>2.4.0.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>

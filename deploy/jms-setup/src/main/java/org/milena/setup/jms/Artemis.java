@@ -4,13 +4,16 @@ import static org.milena.setup.jms.JBossCli.quote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.milena.setup.move.MovePlan.Journal;
 
 /**
  * The Artemis that WildFly's applications use: the embedded servers, and the connections to a remote broker if the default factory is one of
@@ -134,30 +137,40 @@ final class Artemis {
         }
     }
 
-    void readBacklog(JBossCli cli, Findings findings) throws IOException {
+    /**
+     * @param resolver returns the directory that a path of the management model names
+     * @return the journals to move; none unless {@code moves}
+     */
+    List<Journal> readBacklog(JBossCli cli, boolean moves, Function<JsonNode, Path> resolver, Findings findings) throws IOException {
         if (remote) {
             findings.abandons("The messages of a remote Artemis cannot be counted from here. Drain it and remove its factories");
         }
-        for (String name : servers.keySet()) {
-            String server = SUBSYSTEM + "/server=" + quote(name);
-            List<JsonNode> results = cli.read(List.of(server + "/runtime-queue=*:read-resource(include-runtime=true)",
-                    server + ":list-prepared-transactions", server + ":list-connections-as-json"));
-            JBossCli.byName(results.get(0)).forEach((queue, state) -> {
-                long unconsumed = state.path("message-count").asLong();
-                long scheduled = state.path("scheduled-count").asLong();
-                String address = state.path("queue-address").asText().replaceFirst("^jms\\.(queue|topic)\\.", "");
-                if (state.path("routing-type").asText().equals("ANYCAST")) {
-                    findings.backlog("queue " + address, unconsumed, scheduled);
-                } else if (state.path("durable").asBoolean()) {
-                    findings.subscription(queue, address, unconsumed, scheduled);
-                } else {
-                    findings.backlog("subscriber " + queue + " of " + address, unconsumed, scheduled);
-                }
-            });
-            findings.inDoubt(results.get(1).size());
-            findings.remoteClients(JBossCli.JSON.readTree(results.get(2).asText()).findValuesAsText("clientAddress").stream()
-                    .filter(address -> !address.startsWith("invm:")).count());
+        List<Journal> journals = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> each : servers.entrySet()) {
+            JsonNode server = each.getValue();
+            boolean hasFiles = server.path("persistence-enabled").asBoolean(true) && !server.hasNonNull("journal-datasource");
+            Map<String, Long> counts = new ArtemisBacklog(cli, SUBSYSTEM + "/server=" + quote(each.getKey()), findings).read(moves && hasFiles);
+            if (moves && hasFiles) {
+                journals.add(new Journal(directory(server, "bindings", "bindings", resolver), directory(server, "journal", "journal", resolver),
+                        directory(server, "large-messages", "largemessages", resolver), directory(server, "paging", "paging", resolver), counts));
+            } else if (moves) {
+                findings.note("The Artemis server " + each.getKey() + " has no journal in files, so its messages cannot be moved.");
+            } else if (hasFiles) {
+                findings.note("--move-messages copies the messages and durable subscriptions of Artemis to Milena.");
+            }
         }
+        return journals;
+    }
+
+    private static String directory(JsonNode server, String kind, String defaultName, Function<JsonNode, Path> resolver) {
+        JsonNode configured = server.path("path").path(kind + "-directory");
+        JsonNode path = JBossCli.JSON.createObjectNode().put("path", configured.path("path").asText("activemq/" + defaultName))
+                .put("relative-to", configured.path("relative-to").asText("jboss.server.data.dir"));
+        return resolver.apply(path).toString();
+    }
+
+    boolean isEmbedded() {
+        return !servers.isEmpty();
     }
 
     private void read(JsonNode parent, String prefix, Findings findings) {

@@ -26,10 +26,15 @@ final class Findings {
 
     /** @param unconsumed includes the scheduled messages and those that are being delivered */
     void backlog(String destination, long unconsumed, long scheduled) {
-        backlog.add(destination + ": " + unconsumed + " unconsumed" + (scheduled > 0 ? ", of which " + scheduled + " scheduled" : ""));
+        count(destination, unconsumed, scheduled);
         if (unconsumed > 0) {
             abandons("The old provider has unconsumed messages, which are not copied. Stop the senders and let the receivers finish");
         }
+    }
+
+    /** Like {@link #backlog}, for messages that will be moved. */
+    void count(String destination, long unconsumed, long scheduled) {
+        backlog.add(destination + ": " + unconsumed + " unconsumed" + (scheduled > 0 ? ", of which " + scheduled + " scheduled" : ""));
     }
 
     void subscription(String name, String topic, long unconsumed, long scheduled) {

@@ -66,6 +66,9 @@ public final class JmsProviderCommand {
             out.println("Milena is the default provider. Nothing needs to change.");
         } else if (options.check) {
             out.println("Nothing was changed. Run the command without --check to make these changes.");
+        } else if (server.hasInterruptedMove()) {
+            server.finishMove(out);
+            out.println("Milena is the default provider.");
         } else {
             Path configuration = server.configurationFile();
             Path backup = backUp(configuration);
@@ -73,6 +76,8 @@ public final class JmsProviderCommand {
             delay.begin();
             server.stopSenders();
             applyOrRestore(server, backup);
+            delay.close(); // a move may be interrupted
+            server.finishMove(out);
             out.println("Milena is the default provider.");
         }
         return 0;

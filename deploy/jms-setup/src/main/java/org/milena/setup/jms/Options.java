@@ -30,6 +30,18 @@ final class Options {
     @Option(names = "--abandon-messages", description = "Switches although the old provider has unconsumed messages or remote clients.")
     boolean abandonMessages;
 
+    @Option(names = "--move-messages", description = "Copies the messages and durable subscriptions of WildFly's Artemis, or finishes doing so.")
+    boolean moveMessages;
+
+    @Option(names = "--move-to", paramLabel = "HOST:PORT", description = "The broker's address for the move. Default: the server's remote brokers.")
+    String moveTo;
+
+    @Option(names = "--move-config-file", paramLabel = "FILE", description = "TLS and SASL configs for the move. Default: the server's file.")
+    Path moveConfigFile;
+
+    @Option(names = "--shared-subscription", paramLabel = "CLIENT_ID=NAME", description = "Moves a subscription as a shared one. May be repeated.")
+    List<String> sharedSubscriptions = new ArrayList<>();
+
     @Option(names = "--queue", paramLabel = "JNDI=NAME", description = "Binds a queue, such as java:/jms/orders=orders. May be repeated.")
     Map<String, String> queues = new LinkedHashMap<>();
 
@@ -65,13 +77,27 @@ final class Options {
         if (rar == null || !Files.isRegularFile(rar)) {
             throw new SwitchException("--rar must name the file milena-jms.rar.");
         }
-        for (Path file : new Path[] {clientConfigFile, openMqPasswordFile}) {
+        for (Path file : new Path[] {clientConfigFile, moveConfigFile, openMqPasswordFile}) {
             if (file != null && !Files.isReadable(file)) {
                 throw new SwitchException(file + " is not readable.");
             }
         }
         if (destinations().stream().anyMatch(each -> each.jndiName().isBlank() || each.name().isBlank())) {
             throw new SwitchException("--queue and --topic need a JNDI name and a destination name, such as java:/jms/orders=orders.");
+        }
+        validateMove();
+    }
+
+    private void validateMove() {
+        if (moveMessages && payara != null) {
+            throw new SwitchException("--move-messages cannot read OpenMQ. Let the receivers empty its queues and subscriptions.");
+        }
+        boolean hasMoveOptions = moveTo != null || moveConfigFile != null || !sharedSubscriptions.isEmpty();
+        if (hasMoveOptions && !moveMessages) {
+            throw new SwitchException("--move-to, --move-config-file and --shared-subscription need --move-messages.");
+        }
+        if (sharedSubscriptions.stream().anyMatch(each -> !each.matches("[^=]+=.+"))) {
+            throw new SwitchException("--shared-subscription needs a client id and a subscription name, such as shop=audit.");
         }
     }
 

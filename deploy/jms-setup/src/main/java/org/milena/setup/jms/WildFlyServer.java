@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -21,12 +22,13 @@ import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.milena.setup.move.MovePlan.Journal;
 
 /**
  * A standalone WildFly: the operator's own, or the one of a Milena installation. All changes are one batch, made while no application runs.
  *
  * <p>The server then starts suspended. No request or message reaches an application until all are deployed, and a bean that cannot be activated
- * fails the operation {@code resume}. During a normal start it would end the server's process.
+ * fails the operation {@code resume}. During a normal start it would end the server's process. Messages are moved before that operation.
  */
 final class WildFlyServer implements Server {
 
@@ -43,7 +45,13 @@ final class WildFlyServer implements Server {
     private JBossCli cli;
     private JsonNode environment;
     private Map<String, JsonNode> deployments;
+    private Map<String, JsonNode> paths;
     private WildFlyPlan plan;
+    private MessageMove move;
+    private boolean hasInterruptedMove;
+    private boolean isAdminOnly;
+    /** Whether this run has resumed a server that an interrupted switch had left with Artemis. */
+    private boolean wasResumed;
     private Path createdLink;
 
     WildFlyServer(Options options) {
@@ -60,19 +68,61 @@ final class WildFlyServer implements Server {
                 "/subsystem=*:read-resource(recursive=true,resolve-expressions=true,include-defaults=false)", "/extension=*:read-resource",
                 "/path=*:read-resource(resolve-expressions=true)", "/deployment-overlay=*:read-resource", READ_RUNTIME + "system-properties)",
                 READ_RUNTIME + "name)", "/socket-binding-group=*/remote-destination-outbound-socket-binding=*:read-resource",
-                ":resolve-expression(expression=\"" + variables + "\")"));
+                ":resolve-expression(expression=\"" + variables + "\")", ":read-attribute(name=running-mode)"));
         environment = results.get(0);
         deployments = JBossCli.byName(results.get(1));
         watchProcess(results.get(7).asText());
+        paths = JBossCli.byName(results.get(4));
+        List<String> values = List.of(results.get(9).asText().split("\\|", -1));
+        UnaryOperator<String> current = name -> results.get(6).path(name).asText(VARIABLES.contains(name) ? values.get(VARIABLES.indexOf(name)) : "");
+        move = new MessageMove(options, Path.of(environment.path("home-dir").asText(), API_MODULES), Path.of(environment.path("data-dir").asText()),
+                current);
+        isAdminOnly = results.get(10).asText().equals("ADMIN_ONLY");
+        JsonNode messaging = JBossCli.byName(results.get(2)).get("messaging-activemq");
+        boolean hasArtemis = messaging != null && !messaging.path("server").isEmpty();
+        boolean beginsAgain = hasArtemis && wasResumed;
+        if (move.isUnfinished() && !beginsAgain) {
+            inspectUnfinishedMove(hasArtemis, findings);
+            return;
+        }
         planDeployment(findings);
         plan = new WildFlyPlan(JBossCli.byName(results.get(2)), JBossCli.byName(results.get(3)).keySet(), options.destinations(), findings);
         plan.artemis().refuseOtherBrokers(JBossCli.byName(results.get(8)).keySet(), findings);
         operations.addAll(plan.operations());
-        List<String> values = List.of(results.get(9).asText().split("\\|", -1));
-        planProperties(name -> results.get(6).path(name).asText(VARIABLES.contains(name) ? values.get(VARIABLES.indexOf(name)) : ""),
-                scan(JBossCli.byName(results.get(4)), findings), findings);
+        planProperties(current, scan(findings), findings);
         JBossCli.byName(results.get(5)).keySet().forEach(name -> findings.note("The descriptors in the overlay " + name + " were not checked."));
-        plan.artemis().readBacklog(cli, findings);
+        readBacklog(findings);
+    }
+
+    private List<Journal> readBacklog(Findings findings) throws IOException {
+        return plan.artemis().readBacklog(cli, options.moveMessages, path -> content(path, paths), findings);
+    }
+
+    /** With Artemis in the configuration, the earlier run ended before its change, or the operator has gone back. Its files are then outdated. */
+    private void inspectUnfinishedMove(boolean hasArtemis, Findings findings) throws IOException {
+        if (hasArtemis && options.check) {
+            findings.change("resume the server after an interrupted switch, and begin that switch again");
+        } else if (hasArtemis) {
+            cli.run(List.of(isAdminOnly ? "reload --start-mode=normal" : ":resume"));
+            wasResumed = true;
+            findings.note("An interrupted switch had left Artemis in the configuration, and the server has been resumed.");
+            inspect(findings);
+        } else if (options.moveMessages) {
+            hasInterruptedMove = true;
+            findings.change("finish the interrupted move of Artemis' messages, and resume the server");
+            move.requireBrokerAddress(findings);
+        } else {
+            findings.refuse("The move of Artemis' messages is unfinished. Repeat the command with --move-messages.");
+        }
+    }
+
+    @Override
+    public boolean hasInterruptedMove() {
+        return hasInterruptedMove;
+    }
+
+    private boolean movesMessages() {
+        return hasInterruptedMove || (options.moveMessages && plan.artemis().isEmbedded());
     }
 
     /** @param jvmName the process id and the host. The process is not visible from another container */
@@ -95,7 +145,7 @@ final class WildFlyServer implements Server {
         }
     }
 
-    private List<Application> scan(Map<String, JsonNode> paths, Findings findings) throws IOException {
+    private List<Application> scan(Findings findings) throws IOException {
         List<Application> applications = new ArrayList<>();
         for (JsonNode deployment : deployments.values()) {
             String name = deployment.path("runtime-name").asText();
@@ -125,6 +175,9 @@ final class WildFlyServer implements Server {
                 properties.replaceOldProvider(artemis.addressSettings());
                 List<Destination> destinations = Stream.concat(artemis.destinations().stream(), options.destinations().stream()).toList();
                 new SwitchRules(false, adapter, properties, findings).check(applications, destinations, plan.otherNames(), artemis.removedNames());
+            }
+            if (movesMessages()) {
+                move.plan(applications, artemis, properties.value(AddressSettings.PROPERTY), adapter, findings);
             }
             if (!artemis.removals().isEmpty() || !hasAdapter()) {
                 properties.requireBroker(adapter, !artemis.removals().isEmpty() && applications.stream().anyMatch(Application::isAffected));
@@ -161,10 +214,43 @@ final class WildFlyServer implements Server {
             if (!missing.isEmpty()) {
                 throw new SwitchException(missing + " did not start.");
             }
-            cli.run(List.of(":resume"));
+            if (movesMessages()) {
+                move.export();
+            } else {
+                cli.run(List.of(":resume"));
+            }
         } catch (SwitchException e) {
             throw new SwitchException(e.getMessage() + log.errors());
         }
+    }
+
+    /** The old configuration is not restored after a failure, because both providers would then have the same messages. */
+    @Override
+    public void finishMove(PrintWriter out) throws IOException {
+        if (!movesMessages()) {
+            return;
+        }
+        ServerLog log = ServerLog.fromNow(Path.of(environment.path("log-dir").asText(), "server.log"));
+        try {
+            if (hasInterruptedMove) {
+                continueApply();
+            }
+            move.send(out);
+            cli.run(List.of(":resume"));
+        } catch (SwitchException e) {
+            throw new SwitchException(e.getMessage() + log.errors() + "\nThe switch is unfinished, and the server may be suspended. Correct the cause"
+                    + " and repeat the command, which continues where it stopped. To go back instead, stop the server and restore the backup of its"
+                    + " configuration. Artemis' journal is unchanged.");
+        }
+        move.deleteFiles();
+    }
+
+    private void continueApply() throws IOException {
+        if (isAdminOnly) {
+            linkAdapter();
+            cli.run(List.of("reload --start-mode=suspend"));
+        }
+        move.export();
     }
 
     /** A reload would keep the system properties that the configuration no longer has, and the next run would take them for the server's own. */
@@ -180,6 +266,7 @@ final class WildFlyServer implements Server {
             responds = false;
         }
         Files.write(configurationFile(), Files.readAllBytes(backup));
+        move.deleteFiles();
         if (createdLink != null) {
             Files.deleteIfExists(createdLink);
         }
@@ -204,11 +291,14 @@ final class WildFlyServer implements Server {
         try {
             cli.run(List.of(":suspend(suspend-timeout=60)"));
             Findings latest = new Findings(options.abandonMessages);
-            if (!plan.artemis().removals().isEmpty()) {
-                plan.artemis().readBacklog(cli, latest);
-            }
+            List<Journal> journals = plan.artemis().removals().isEmpty() ? List.of() : readBacklog(latest);
             if (latest.isRefused()) {
                 throw new SwitchException(latest.refusals() + " The configuration was not changed.");
+            }
+            if (movesMessages()) {
+                move.begin(journals);
+            } else {
+                move.deleteFiles();
             }
             drained = true;
         } finally {

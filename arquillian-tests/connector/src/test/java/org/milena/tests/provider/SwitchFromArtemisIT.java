@@ -2,12 +2,12 @@ package org.milena.tests.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.milena.tests.provider.SwitchCommand.HOME;
+import static org.milena.tests.provider.SwitchCommand.linkHome;
+import static org.milena.tests.provider.SwitchCommand.run;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.testing.LongRun;
-import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
 import org.milena.tests.server.Servers;
@@ -29,7 +28,6 @@ import org.milena.tests.server.Servers;
 @LongRun
 class SwitchFromArtemisIT {
 
-    private static final Path HOME = Path.of("target", "servers", "wildfly", "switch-home").toAbsolutePath();
     private static final String DESTINATIONS = """
             <messaging-deployment xmlns="urn:jboss:messaging-activemq-deployment:1.0"><server><jms-destinations>
                 <jms-queue name="failing"><entry name="/queue/failing"/></jms-queue>
@@ -105,27 +103,5 @@ class SwitchFromArtemisIT {
                 () -> server.get("/shop/events").body().lines().toList().containsAll(List.of("dead poison", "expired late")));
         assertThat(server.get("/shop/events").body().lines())
                 .containsExactlyInAnyOrder("failed poison", "failed poison", "failed poison", "dead poison", "expired late");
-    }
-
-    /** The command installs a module, and no test may write to the unpacked distribution. */
-    private static void linkHome() throws IOException {
-        Files.createDirectories(HOME.resolve("modules"));
-        for (String name : List.of("bin", "standalone", "welcome-content", "jboss-modules.jar", "modules/system")) {
-            Files.deleteIfExists(HOME.resolve(name));
-            Files.createSymbolicLink(HOME.resolve(name), Path.of(System.getProperty("milena.test.server.home"), name).toAbsolutePath());
-        }
-    }
-
-    private static String run(AppServer server, int expectedStatus, String... options) {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
-                System.getProperty("milena.test.jms.setup"), "--wildfly", HOME.toString(), "--rar", System.getProperty("milena.test.jms.rar")));
-        command.addAll(List.of(options));
-        command.addAll(List.of("--", "--controller=127.0.0.1:" + server.managementPort()));
-        try (ExternalProcess process = ExternalProcess.start(command, Map.of("JAVA_TOOL_OPTIONS", String.join(" ", AppServer.SHORT_LIVED_JVM)))) {
-            int status = process.awaitExit(Duration.ofMinutes(8));
-            String output = process.out() + " " + process.err();
-            assertThat(status).as(output).isEqualTo(expectedStatus);
-            return output;
-        }
     }
 }

@@ -67,6 +67,16 @@ public class JmsOperationsBean implements JmsOperations {
     }
 
     @Override
+    public String withJmsNames(String text) {
+        return operations.withJmsNames(text);
+    }
+
+    @Override
+    public String topicOf(String name) {
+        return operations.topicOf(name);
+    }
+
+    @Override
     public CompletionStage<Destination> create(Caller caller, boolean queue, NewTopic topic) {
         return operations.create(caller, queue, topic);
     }

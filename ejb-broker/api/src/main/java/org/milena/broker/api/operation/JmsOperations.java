@@ -36,6 +36,19 @@ public interface JmsOperations {
     Optional<Definition> subscriptionOfGroup(Caller caller, String group);
 
     /**
+     * Replaces the escaped names of topics, partitions and groups in a name or a sentence by their JMS names, for display: {@code jms--u002Forders-0}
+     * becomes {@code jms/orders-0}. The result depends only on the text, so it also covers deleted destinations and reveals nothing.
+     */
+    default String withJmsNames(String text) {
+        return text;
+    }
+
+    /** Returns the topic for a name that a user has typed. A legal topic name is returned as it is, and so is one that no destination can have. */
+    default String topicOf(String name) {
+        return name;
+    }
+
+    /**
      * Creates the Kafka topic of a destination. Unless {@code topic} sets them, it gets one partition and {@code cleanup.policy=delete}. Fails as
      * {@link TopicOperations#create} does.
      *

@@ -215,6 +215,16 @@ public final class JmsRequests implements JmsOperations {
     }
 
     @Override
+    public String withJmsNames(String text) {
+        return DisplayNames.in(text);
+    }
+
+    @Override
+    public String topicOf(String name) {
+        return DisplayNames.topicOf(name);
+    }
+
+    @Override
     public CompletionStage<Destination> create(Caller caller, boolean queue, NewTopic topic) {
         String kind = queue ? "queue" : "topic";
         return Failures.wrap("JMS " + kind + " " + topic.name() + " can't be created", () -> {

@@ -10,6 +10,7 @@ import org.milena.broker.api.operation.Caller;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.NewTopic;
 import org.milena.broker.cluster.Brokers;
+import org.milena.testing.Wait;
 import org.milena.web.rest.view.TopicView;
 
 /** A broker that has lost the metadata database still forwards changes to the controller, but cannot read them back. */
@@ -24,7 +25,9 @@ class ChangedTopicTest {
             brokers.awaitInSync();
             int cutOff = brokers.broker(1).broker().metadata().image().controllerId() % 3 + 1;
             TopicOperations topics = brokers.broker(cutOff).broker().operations().topics();
-            int partitions = ((TopicView) ChangedTopic.read(topics, ANNA, "old", 1).toCompletableFuture().join()).partitions();
+            Object old = Wait.forValue("the broker sees the topic", () -> ChangedTopic.read(topics, ANNA, "old", 1).toCompletableFuture().join(),
+                    TopicView.class::isInstance);
+            int partitions = ((TopicView) old).partitions();
 
             brokers.storeOf(cutOff).failWith(new IllegalStateException("Connection refused"));
             topics.addPartitions(ANNA, "old", partitions + 1).toCompletableFuture().join();

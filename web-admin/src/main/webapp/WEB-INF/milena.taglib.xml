@@ -15,8 +15,21 @@
   <tag><description>Shows its body in place of an empty list.</description><tag-name>empty</tag-name><source>tags/empty.xhtml</source></tag>
   <tag>
     <description>The header of a sortable column: by, label, sort (the current order), number (sorts descending first, and
-      is right-aligned unless left is true), minor (hidden on a phone).</description>
+      is right-aligned unless left is true), minor (hidden on a phone), help (a tooltip).</description>
     <tag-name>sort</tag-name><source>tags/sort.xhtml</source>
+  </tag>
+  <tag>
+    <description>The bar below a list with checkboxes, which stays in view. Its body has the buttons: field (the name of the checkboxes), pinned
+      (also shown while nothing is selected). A checkbox with the id select-all selects the page.</description>
+    <tag-name>selection</tag-name><source>tags/selection.xhtml</source>
+  </tag>
+  <tag>
+    <description>Offers the Kafka name of a topic or group that pages show by its JMS name: of.</description>
+    <tag-name>kafka-name</tag-name><source>tags/kafka-name.xhtml</source>
+  </tag>
+  <tag>
+    <description>The link that shows or hides the empty dead-letter topics of a list: count.</description>
+    <tag-name>empty-topics</tag-name><source>tags/empty-topics.xhtml</source>
   </tag>
   <tag><description>Pages of a list: page (from 1), size, total.</description><tag-name>pager</tag-name><source>tags/pager.xhtml</source></tag>
   <tag>

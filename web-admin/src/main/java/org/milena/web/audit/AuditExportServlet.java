@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.AuditTrail.Entry;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Csv;
 import org.milena.web.page.InputException;
@@ -30,6 +31,9 @@ public class AuditExportServlet extends HttpServlet {
 
     @Inject
     private transient CurrentUser me;
+
+    @Inject
+    private transient JmsLabels jmsLabels;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -61,6 +65,6 @@ public class AuditExportServlet extends HttpServlet {
     }
 
     private List<Entry> page(AuditSearch search, long beforeId) {
-        return audit.search(me.caller(), search.query(beforeId, BATCH_SIZE));
+        return audit.search(me.caller(), search.query(jmsLabels, beforeId, BATCH_SIZE));
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.milena.broker.api.access.AuditTrail;
 import org.milena.broker.api.access.AuditTrail.Entry;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.InputException;
@@ -28,6 +29,9 @@ public class AuditPage {
     @Inject
     private CurrentUser me;
 
+    @Inject
+    private JmsLabels jmsLabels;
+
     private AuditSearch search = new AuditSearch("", null, null, Long.MAX_VALUE);
     private List<Entry> found;
     private String problem;
@@ -43,7 +47,7 @@ public class AuditPage {
             problem = e.getMessage();
         }
         // One extra entry shows whether there is a next page.
-        found = audit.search(me.caller(), search.query(search.before(), PAGE_SIZE + 1));
+        found = audit.search(me.caller(), search.query(jmsLabels, search.before(), PAGE_SIZE + 1));
     }
 
     /** The error message if the search parameters are invalid, otherwise null. With an error, the page shows the form without results. */

@@ -3,6 +3,7 @@ package org.milena.web.audit;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import org.milena.broker.api.access.AuditTrail.Query;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.page.InputException;
 import org.milena.web.page.Texts;
 import org.milena.web.page.Times;
@@ -40,7 +41,7 @@ record AuditSearch(String text, Instant from, Instant until, long before) {
         return text.isEmpty() && from == null && until == null;
     }
 
-    Query query(long beforeId, int limit) {
-        return new Query(text, from, until, beforeId, limit);
+    Query query(JmsLabels jmsLabels, long beforeId, int limit) {
+        return new Query(jmsLabels.searchText(text), from, until, beforeId, limit);
     }
 }

@@ -14,6 +14,7 @@ import org.milena.broker.api.operation.OperationException;
 import org.milena.records.content.ContentReader;
 import org.milena.web.deadletters.LetterJob.Action;
 import org.milena.web.deadletters.LetterSelection.Place;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.live.Refresh;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.messages.MessageSchemas;
@@ -49,6 +50,9 @@ public class DeadLetterPage {
     private CurrentUser me;
 
     @Inject
+    private JmsLabels jmsLabels;
+
+    @Inject
     private Refresh refresh;
 
     /** Null on the page of a topic. */
@@ -79,7 +83,7 @@ public class DeadLetterPage {
 
     /** The dead-letter topic; "" if the tab's group has none. */
     public String getName() {
-        String chosen = PageQuery.get(isTab() ? "topic" : "name").strip();
+        String chosen = jmsLabels.topicOf(PageQuery.get(isTab() ? "topic" : "name").strip());
         return chosen.isEmpty() && !getGroupTopics().isEmpty() ? getGroupTopics().get(0).name() : chosen;
     }
 

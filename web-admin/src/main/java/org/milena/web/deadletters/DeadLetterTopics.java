@@ -20,14 +20,30 @@ public class DeadLetterTopics {
     @Inject
     private CurrentUser me;
 
+    @Inject
+    private EmptyLetterTopics emptyTopics;
+
     private DeadLetterTotals totals;
 
     public void load() {
         totals = counts.totals(me.caller(), me.limits());
     }
 
+    /** Omits the topics that are known to have no open dead letters, unless the user has chosen to list them. */
     public List<DeadLetterTotals.Topic> getFound() {
+        return all().stream().filter(topic -> emptyTopics.isShown() || !isEmpty(topic)).toList();
+    }
+
+    public long getEmptyCount() {
+        return all().stream().filter(DeadLetterTopics::isEmpty).count();
+    }
+
+    private List<DeadLetterTotals.Topic> all() {
         return totals == null ? List.of() : totals.topics();
+    }
+
+    private static boolean isEmpty(DeadLetterTotals.Topic topic) {
+        return topic.count().equals(LetterCount.NONE);
     }
 
     /** Whether all topics have been examined for dead letters. */

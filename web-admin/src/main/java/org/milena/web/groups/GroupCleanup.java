@@ -12,6 +12,7 @@ import org.milena.broker.api.operation.GroupOperations;
 import org.milena.broker.api.operation.GroupOperations.GroupDescription;
 import org.milena.broker.api.operation.GroupOperations.Member;
 import org.milena.broker.api.operation.GroupOperations.Progress;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -31,6 +32,9 @@ public class GroupCleanup {
 
     @Inject
     private CurrentUser me;
+
+    @Inject
+    private JmsLabels jmsLabels;
 
     @Inject
     private Notices notices;
@@ -80,7 +84,7 @@ public class GroupCleanup {
     }
 
     public void delete() {
-        if (!name.strip().equals(confirmation)) {
+        if (!jmsLabels.isNameOf(name, confirmation)) {
             throw new InputException(Texts.of("Groups", "delete.wrong", name));
         }
         String notice = getKind().text("deleted", name);

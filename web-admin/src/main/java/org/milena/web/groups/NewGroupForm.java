@@ -13,6 +13,7 @@ import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -42,6 +43,9 @@ public class NewGroupForm {
     private CurrentUser me;
 
     @Inject
+    private JmsLabels jmsLabels;
+
+    @Inject
     private Notices notices;
 
     private String name = "";
@@ -52,8 +56,8 @@ public class NewGroupForm {
         if (group.isEmpty()) {
             throw new InputException(Texts.of("Groups", "name.missing"));
         }
-        List<PartitionName> partitions = Arrays.stream(topicNames.split("[,;\\s]+")).filter(topic -> !topic.isEmpty()).distinct()
-                .flatMap(this::partitions).toList();
+        List<PartitionName> partitions = Arrays.stream(topicNames.split("[,;\\s]+")).filter(topic -> !topic.isEmpty())
+                .map(jmsLabels::topicOf).distinct().flatMap(this::partitions).toList();
         if (partitions.isEmpty()) {
             throw new InputException(Texts.of("Groups", "topics.wrong"));
         }

@@ -18,6 +18,7 @@ import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.broker.api.operation.GroupOperations.Remark;
 import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -56,6 +57,9 @@ public class OffsetForm {
     private CurrentUser me;
 
     @Inject
+    private JmsLabels jmsLabels;
+
+    @Inject
     private Notices notices;
 
     @Inject
@@ -74,7 +78,7 @@ public class OffsetForm {
     @PostConstruct
     void readRequest() {
         name = parameter("name");
-        topic = parameter("topic").strip();
+        topic = jmsLabels.topicOf(parameter("topic").strip());
         target = Target.of(Faces::getRequestParameter);
         previewedSignature = parameter("previewed");
         planner = new OffsetPlanner(groups, records, me.caller(), name);

@@ -4,11 +4,13 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.stream.Stream;
 import org.milena.broker.api.operation.JmsOperations;
 import org.milena.broker.api.operation.JmsOperations.Definition;
 import org.milena.broker.api.operation.JmsOperations.Destination;
 import org.milena.common.ForeignJmsFeature;
 import org.milena.web.login.CurrentUser;
+import org.milena.web.page.Amounts;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.Texts;
 
@@ -29,12 +31,35 @@ public class JmsLabels {
     /** The page of the JMS queue that the topic is, or else the list of the subscriptions to it. */
     public String addressOf(String topic) {
         return jms.destination(me.caller(), topic).filter(Destination::queue).isPresent() ? CurrentUrl.of("queue", "name", topic)
-                : CurrentUrl.of("queues", "type", "subscription", "q", topic);
+                : CurrentUrl.of("queues", "type", "subscription", "q", readable(topic));
     }
 
-    /** The JMS name of the topic, or else its own. */
-    public String topicName(String topic) {
-        return jms.destination(me.caller(), topic).map(Destination::name).orElse(topic);
+    /**
+     * Returns the name of a topic, partition or group, or a sentence with such names, as JMS users wrote them. Never pass the content of a message,
+     * a command to copy, or a name that already is a JMS name.
+     */
+    public String readable(String text) {
+        return text == null ? "" : jms.withJmsNames(text);
+    }
+
+    /** Returns the topic for a typed name, which may be a JMS name. */
+    public String topicOf(String typed) {
+        return jms.topicOf(typed);
+    }
+
+    /** Returns the text to search Kafka names for: the topic if the user has typed the whole name of a destination, and otherwise the typed text. */
+    public String searchText(String typed) {
+        return jms.destination(me.caller(), topicOf(typed.strip())).map(Destination::topic).orElse(typed);
+    }
+
+    /** Whether Kafka clients know the topic or group by another name than the one that pages show. */
+    public boolean isEscaped(String name) {
+        return name != null && !readable(name).equals(name);
+    }
+
+    /** Whether a user has confirmed an action by typing the name that the page shows, or the Kafka name. */
+    public boolean isNameOf(String kafkaName, String typed) {
+        return typed != null && Stream.of(kafkaName, readable(kafkaName)).map(Amounts::normalized).anyMatch(Amounts.normalized(typed)::equals);
     }
 
     /** The name of the JMS queue or subscription whose group this is, or else the group's id. */
@@ -43,12 +68,11 @@ public class JmsLabels {
             return ""; // the page then shows only its error
         }
         Definition subscription = subscription(group);
-        return subscription != null ? subscription.name()
-                : jms.destination(me.caller(), group).filter(Destination::queue).map(Destination::name).orElse(group);
+        return subscription != null ? subscription.name() : readable(group);
     }
 
     private static String label(Destination destination) {
-        return Texts.of("Jms", destination.queue() ? "label.queue" : "label.topic", destination.name());
+        return Texts.of("Jms", destination.queue() ? "label.queue" : "label.topic");
     }
 
     /** The warning for a JMS name that has a special meaning in another provider, or "". */

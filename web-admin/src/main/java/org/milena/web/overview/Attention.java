@@ -43,7 +43,8 @@ import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.backup.BackupPage;
 import org.milena.web.cluster.ClusterView;
 import org.milena.web.deadletters.DeadLetterCounts;
-import org.milena.web.jms.JmsLabels;
+import org.milena.web.deadletters.DeadLetterTotals;
+import org.milena.web.deadletters.LetterCount;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -79,6 +80,10 @@ public class Attention {
         }
     }
 
+    /** The lines of the overview for one kind of problem. */
+    public record Section(String heading, List<Point> lines) {
+    }
+
     @EJB
     private Monitoring monitoring;
     @EJB
@@ -105,8 +110,6 @@ public class Attention {
     @Inject
     private DeadLetterCounts deadLetters;
     @Inject
-    private JmsLabels jmsLabels;
-    @Inject
     private BackupPage backup;
 
     /** Not final, so that a test can let a day pass. */
@@ -115,28 +118,41 @@ public class Attention {
     private final List<ProblemList> lists = new ArrayList<>();
     private final Set<Point> unknown = new LinkedHashSet<>();
     private final List<MissingBroker> missing = new ArrayList<>();
-    private List<Point> points;
+    private List<Section> sections;
+    private LetterCount openDeadLetters = LetterCount.UNKNOWN;
     private Map<String, Check> checks;
 
-    /** Returns the lines of the overview, the severe ones first. */
-    public List<Point> getPoints() {
-        if (points == null) {
+    /** Returns a section for each kind of problem that was found, the severe ones first. */
+    public List<Section> getSections() {
+        if (sections == null) {
             findProblems();
-            points = lists.stream().sorted(Comparator.comparing(list -> !list.isSevere())).flatMap(list -> list.lines().stream()).toList();
+            sections = lists.stream().filter(list -> !list.entries().isEmpty()).sorted(Comparator.comparing(list -> !list.isSevere()))
+                    .map(list -> new Section(list.heading(), list.lines())).toList();
         }
-        return points;
+        return sections;
+    }
+
+    /** Returns the lines of all sections. */
+    public List<Point> getPoints() {
+        return getSections().stream().flatMap(section -> section.lines().stream()).toList();
     }
 
     /** Returns the list with this id. It is empty if there is no such problem. */
     ProblemList list(String id) {
-        getPoints();
+        getSections();
         return lists.stream().filter(list -> list.id().equals(id)).findFirst().orElseGet(() -> new ProblemList(id, List.of(), null, false));
     }
 
     /** Returns the brokers whose problems may be unknown. */
     public List<MissingBroker> getMissing() {
-        getPoints();
+        getSections();
         return ByBroker.without(missing).missing();
+    }
+
+    /** The open dead letters of all queues and other consumers. */
+    public LetterCount getOpenDeadLetters() {
+        getSections();
+        return openDeadLetters;
     }
 
     /** Why this broker cannot use the metadata database; null while it can. */
@@ -183,7 +199,7 @@ public class Attention {
         checkGroups(lags, found -> List.of(GroupPoints.of(found)));
         checkUncommitted(problems);
         check(() -> RetentionPoints.of(await(retention, RetentionStatus::missing), resultSoFar(troubles, Troubles::missed), clock.instant()));
-        check(() -> DeadLetterPoints.of(deadLetters.totals(me.caller(), me.limits()), me.isReader(), jmsLabels::topicName));
+        check(this::deadLetterProblems);
         for (Service service : Service.values()) {
             check(() -> services.of(service).map(report -> new ServicePoints(service).of(report, me.isLimited())).orElse(List.of()));
         }
@@ -209,6 +225,12 @@ public class Attention {
             unknown.add(new Point(Texts.of("Overview", "groups.late"), Pages.brokers(), false));
             return List.of();
         }));
+    }
+
+    private List<ProblemList> deadLetterProblems() {
+        DeadLetterTotals totals = deadLetters.totals(me.caller(), me.limits());
+        openDeadLetters = totals.all();
+        return DeadLetterPoints.of(totals, me.isReader());
     }
 
     private void checkUncommitted(List<BrokerProblem> problems) {

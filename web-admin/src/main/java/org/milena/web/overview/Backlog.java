@@ -10,7 +10,9 @@ import org.milena.broker.api.operation.GroupOperations.GroupOverview;
 import org.milena.broker.api.operation.GroupQuery;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.NameOwner;
+import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.Page;
+import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.web.groups.GroupRow;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
@@ -25,6 +27,9 @@ public class Backlog {
     @EJB
     private GroupOperations groups;
 
+    @EJB
+    private QueueOverviews queues;
+
     @Inject
     private CurrentUser me;
     @Inject
@@ -33,6 +38,7 @@ public class Backlog {
     private Page<GroupOverview> page;
     private List<GroupRow> entries;
     private int groupCount = -1;
+    private Integer queueCount;
 
     public List<GroupRow> getEntries() {
         if (entries == null) {
@@ -48,6 +54,23 @@ public class Backlog {
             groupCount = overview(new ListQuery("", 0, 0), GroupQuery.Kind.CONSUMER).total();
         }
         return groupCount;
+    }
+
+    /** The number of queues that their list shows this user; -1 if it is unavailable. */
+    public int getQueueCount() {
+        if (queueCount == null) {
+            queueCount = countQueues();
+        }
+        return queueCount;
+    }
+
+    private int countQueues() {
+        try {
+            return cluster.await(queues.list(me.caller(), new ListQuery("", 0, 0), /* any kind */ null, QueueOverviews.Order.NAME, false))
+                    .map(Page::total).orElse(-1);
+        } catch (OperationException unavailable) {
+            return -1;
+        }
     }
 
     private Page<GroupOverview> page() {

@@ -1,7 +1,6 @@
 package org.milena.web.overview;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.milena.web.deadletters.DeadLetterTotals;
 import org.milena.web.deadletters.DeadLetterTotals.Topic;
@@ -19,14 +18,13 @@ final class DeadLetterPoints {
      * Lists the topics.
      *
      * @param mayRead whether the user may open a topic's dead letters; otherwise the entries lead to the list of topics and their counts
-     * @param label   returns the name that users have given a topic
      */
-    static List<ProblemList> of(DeadLetterTotals totals, boolean mayRead, UnaryOperator<String> label) {
+    static List<ProblemList> of(DeadLetterTotals totals, boolean mayRead) {
         String topics = CurrentUrl.ofPath("dead-letters");
         Stream<Point> open = totals.topics().stream().filter(topic -> topic.count().open() > 0)
-                .map(topic -> new Point(Texts.of("Overview", "dead.letters", label.apply(topic.name()), topic.count().text()),
+                .map(topic -> new Point(Texts.of("Overview", "dead.letters", topic.name(), topic.count().text()),
                         mayRead ? CurrentUrl.of("dead-letter-topic", "name", topic.name()) : topics, false));
-        Stream<Point> unknown = totals.topics().stream().filter(topic -> !topic.count().isKnown()).map(Topic::name).map(label)
+        Stream<Point> unknown = totals.topics().stream().filter(topic -> !topic.count().isKnown()).map(Topic::name)
                 .map(name -> new Point(Texts.of("Overview", "dead.letters.unknown", name), topics, false));
         Stream<Point> unsearched = totals.hasAllTopics() ? Stream.of()
                 : Stream.of(new Point(Texts.of("Overview", "dead.letters.searching"), topics, false));

@@ -14,6 +14,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
+import org.milena.web.deadletters.EmptyLetterTopics;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 
@@ -44,6 +45,9 @@ public class Overview {
     @Inject
     private CurrentUser me;
 
+    @Inject
+    private EmptyLetterTopics emptyTopics;
+
     private Totals totals;
     private int topicCount = -1;
     private List<TopicOverview> largest;
@@ -60,7 +64,7 @@ public class Overview {
     /** The number of topics that the topic list shows this user by default. */
     public int getTopicCount() {
         if (topicCount < 0) {
-            topicCount = Await.result(topics.overview(me.caller(), LISTED_TOPICS, me.limits())).total();
+            topicCount = Await.result(topics.overview(me.caller(), LISTED_TOPICS, me.limits().and(emptyTopics.filter()))).total();
         }
         return topicCount;
     }
@@ -74,7 +78,7 @@ public class Overview {
         if (largest == null) {
             largest = Await.result(topics.overview(me.caller(),
                     new TopicQuery(TOP_FIVE, TopicQuery.Order.BYTES, /* descending */ true, /* internal */ true, /* unhealthy */ false,
-                            TopicQuery.Owner.APPLICATIONS), me.limits())).entries();
+                            TopicQuery.Owner.APPLICATIONS), me.limits().and(emptyTopics.filter()))).entries();
         }
         return largest;
     }

@@ -10,7 +10,7 @@ import org.milena.web.page.Texts;
 /**
  * All problems of one kind. The overview shows a summary or the first few, and its count links to a page that lists exactly these entries.
  *
- * @param id      names the list in the URL of that page
+ * @param id      names the list in the URL of that page, and its heading in the bundle {@code ProblemHeadings}
  * @param entries the severe ones first
  * @param summary shown on the overview in place of the entries; null if it shows the first entries
  * @param partial whether the source has cut the list off
@@ -18,6 +18,7 @@ import org.milena.web.page.Texts;
 record ProblemList(String id, List<Point> entries, String summary, boolean partial) {
 
     static final int SHOWN = 3;
+    private static final String HEADINGS = "ProblemHeadings";
 
     ProblemList {
         entries = entries.stream().sorted(Comparator.comparing(entry -> !entry.severe())).toList();
@@ -43,6 +44,11 @@ record ProblemList(String id, List<Point> entries, String summary, boolean parti
         return !entries.isEmpty() && entries.get(0).severe();
     }
 
+    /** Names the kind of problem. An id from a URL may be unknown, and gets a general heading. */
+    String heading() {
+        return Texts.of(HEADINGS, Texts.has(HEADINGS, id) ? id : "any");
+    }
+
     /** Returns the lines on the overview. */
     List<Point> lines() {
         if (entries.isEmpty()) {
@@ -54,7 +60,8 @@ record ProblemList(String id, List<Point> entries, String summary, boolean parti
         if (entries.size() <= SHOWN && !partial) {
             return entries;
         }
-        Point total = new Point(Texts.of("Overview", partial ? "more.partial" : "more", Format.count(entries.size())), Pages.list(id), isSevere());
+        String count = Texts.of("Overview", partial ? "more.partial" : "more", heading(), Format.count(entries.size()));
+        Point total = new Point(count, Pages.list(id), isSevere());
         return Stream.concat(entries.stream().limit(SHOWN), Stream.of(total)).toList();
     }
 

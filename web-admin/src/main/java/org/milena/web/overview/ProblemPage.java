@@ -28,6 +28,10 @@ public class ProblemPage {
         return list().entries().stream().skip(parameters.getFrom()).limit(parameters.getSize()).toList();
     }
 
+    public String getHeading() {
+        return list().heading();
+    }
+
     public int getTotal() {
         return list().entries().size();
     }

@@ -49,7 +49,7 @@ public class Menu {
                     new Entry("messages", Role.READER, "new-message"),
                     new Entry("schemas", Role.VIEWER, "schema", "new-schema", "schema-config", "schema-delete"),
                     new Entry("groups", Role.VIEWER, "group", "new-group", "group-offsets", "group-cleanup"),
-                    new Entry("queues", Role.VIEWER, "queue", "group-settings", "group-records"),
+                    new Entry("queues", Role.VIEWER, "queue", "queue-bulk", "group-settings", "group-records"),
                     new Entry("dead-letters", Role.READER, "dead-letter-topic"),
                     new Entry("transactions", Role.VIEWER, "transaction")),
             new Section("processing",

@@ -22,7 +22,16 @@ public final class Texts {
 
     /** Like {@link #of}, for code that runs outside Faces. */
     public static String ofLocale(Locale locale, String bundle, String key, Object... values) {
-        return fill(ResourceBundle.getBundle("org.milena.web.text." + bundle, locale, Texts.class.getClassLoader()).getString(key), values);
+        return fill(load(bundle, locale).getString(key), values);
+    }
+
+    /** Whether the bundle has a text with this key. */
+    public static boolean has(String bundle, String key) {
+        return load(bundle, locale()).containsKey(key);
+    }
+
+    private static ResourceBundle load(String bundle, Locale locale) {
+        return ResourceBundle.getBundle("org.milena.web.text." + bundle, locale, Texts.class.getClassLoader());
     }
 
     /** Returns the user's locale, or English outside a Faces request. */

@@ -1,19 +1,10 @@
 package org.milena.web.queues;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.Map;
 import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
-import org.milena.broker.api.operation.QueueOverviews;
-import org.milena.broker.api.operation.QueueOverviews.Kind;
-import org.milena.broker.api.operation.QueueOverviews.Order;
-import org.milena.broker.api.operation.QueueOverviews.Queue;
-import org.milena.web.deadletters.DeadLetterCounts;
-import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
 import org.milena.web.page.ListParameters;
 import org.omnifaces.util.Faces;
@@ -23,17 +14,8 @@ import org.omnifaces.util.Faces;
 @RequestScoped
 public class QueueList {
 
-    private static final Map<String, Order> ORDERS = Map.of("name", Order.NAME, "total", Order.MESSAGES, "consumers", Order.CONSUMERS);
-    private static final Map<String, Kind> KINDS = Map.of("jms", Kind.JMS_QUEUE, "subscription", Kind.JMS_SUBSCRIPTION, "share", Kind.SHARE_GROUP);
-
-    @EJB
-    private QueueOverviews queues;
-
     @Inject
-    private DeadLetterCounts letters;
-
-    @Inject
-    private CurrentUser me;
+    private QueueRows rows;
 
     @Inject
     private ListParameters parameters;
@@ -42,9 +24,8 @@ public class QueueList {
 
     public void load() {
         ListQuery part = new ListQuery(parameters.getSearch(), parameters.getFrom(), parameters.getSize());
-        Order order = ORDERS.getOrDefault(parameters.getColumn(), Order.NAME);
-        Page<Queue> found = Await.result(queues.list(me.caller(), part, KINDS.get(getType()), order, parameters.isDescending()));
-        page = new Page<>(QueueRow.of(found.entries(), letters, me), found.total());
+        QueueOrder order = QueueOrder.BY_COLUMN.getOrDefault(parameters.getColumn(), QueueOrder.NAME);
+        page = rows.list(part, QueueRows.KINDS.get(getType()), order, parameters.isDescending());
     }
 
     /** Serves the address of the JMS page of release 0.4, which listed queues, or with {@code type=topic} subscriptions. */
@@ -56,10 +37,13 @@ public class QueueList {
     /** The type filter; "" for all queues. */
     public String getType() {
         String type = Faces.getRequestParameter("type");
-        return type != null && KINDS.containsKey(type) ? type : "";
+        return type != null && QueueRows.KINDS.containsKey(type) ? type : "";
     }
 
     public Page<QueueRow> getPage() {
+        if (page == null) { // a view action does not run for a posted form
+            load();
+        }
         return page;
     }
 }

@@ -1,19 +1,13 @@
 package org.milena.web.queues;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import java.util.Set;
-import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.QueueOverviews.Kind;
 import org.milena.broker.api.operation.QueueOverviews.Queue;
-import org.milena.web.deadletters.DeadLetterCounts;
 import org.milena.web.groups.GroupKind;
 import org.milena.web.groups.GroupPage;
-import org.milena.web.login.CurrentUser;
-import org.milena.web.page.Await;
 import org.milena.web.page.InputException;
 import org.milena.web.page.PageQuery;
 import org.milena.web.page.Texts;
@@ -29,14 +23,8 @@ public class QueuePage {
     private static final String DEAD_LETTERS = "dead-letters";
     private static final Set<String> TABS = Set.of("consumers", DEAD_LETTERS);
 
-    @EJB
-    private QueueOverviews queues;
-
     @Inject
-    private DeadLetterCounts letters;
-
-    @Inject
-    private CurrentUser me;
+    private QueueRows rows;
 
     @Inject
     private GroupPage group;
@@ -67,7 +55,7 @@ public class QueuePage {
 
     public QueueRow getRow() {
         if (row == null) {
-            row = QueueRow.of(List.of(Await.result(queues.describe(me.caller(), getId()))), letters, me).get(0);
+            row = rows.describe(getId());
         }
         return row;
     }

@@ -1,29 +1,11 @@
 package org.milena.web.queues;
 
-import java.util.List;
-import org.milena.broker.api.operation.OperationException;
 import org.milena.broker.api.operation.QueueOverviews.Queue;
-import org.milena.web.deadletters.DeadLetterCounts;
-import org.milena.web.deadletters.DeadLetterTotals;
 import org.milena.web.deadletters.LetterCount;
-import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Format;
 
 /** A queue with its figures as pages show them. A dash is an unknown number, and ≤ or ≥ marks a bound. */
 public record QueueRow(Queue queue, LetterCount letters) {
-
-    /** Adds the open dead letters, which are unknown if they cannot be counted now. */
-    static List<QueueRow> of(List<Queue> queues, DeadLetterCounts counts, CurrentUser me) {
-        if (queues.isEmpty()) {
-            return List.of();
-        }
-        try {
-            DeadLetterTotals totals = counts.totals(me.caller(), me.limits());
-            return queues.stream().map(queue -> new QueueRow(queue, totals.ofGroup(queue.id()))).toList();
-        } catch (OperationException unavailable) {
-            return queues.stream().map(queue -> new QueueRow(queue, LetterCount.UNKNOWN)).toList();
-        }
-    }
 
     public String ready() {
         return atMost(queue.messages().ready(), queue.messages().readyExact());

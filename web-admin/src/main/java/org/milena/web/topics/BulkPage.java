@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.milena.broker.api.operation.GroupOperations;
+import org.milena.broker.api.operation.QueueOverviews;
 import org.milena.broker.api.operation.RecordOperations;
+import org.milena.broker.api.operation.Setting;
+import org.milena.broker.api.operation.ShareGroupOperations;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
@@ -19,20 +23,32 @@ import org.milena.web.page.Texts;
 import org.milena.web.settings.ConfigValues;
 import org.milena.web.topics.BulkJob.Action;
 import org.milena.web.topics.BulkJob.Status;
+import org.milena.web.topics.BulkJob.Subject;
 import org.omnifaces.util.Faces;
 
-/** Starts a bulk action from the topic list, and shows the plan or the results of the job that the parameter {@code job} names. */
+/** Starts a bulk action from the list of topics or queues, and shows the plan or the results of the job that the parameter {@code job} names. */
 @Named
 @RequestScoped
 public class BulkPage {
 
-    private static final int MAX_TOPICS = 200;
+    private static final int MAX_ITEMS = 200;
+    /** The broker sets these group configs for each JMS queue or subscription. */
+    private static final String JMS_CONFIGS = "milena.jms.";
 
     @EJB
     private TopicOperations topics;
 
     @EJB
     private RecordOperations records;
+
+    @EJB
+    private QueueOverviews queues;
+
+    @EJB
+    private GroupOperations groups;
+
+    @EJB
+    private ShareGroupOperations shares;
 
     @Inject
     private CurrentUser me;
@@ -45,24 +61,33 @@ public class BulkPage {
 
     private BulkJob job;
     private List<String> configNames;
-    private String config = ConfigEffects.TIME;
+    private String config;
     private String value = "";
     private String confirmation = "";
 
     /** @param action the name of an {@link Action}, for the topics that are selected in the list */
     public void start(String action) {
-        List<String> selected = Stream.of(Objects.requireNonNullElse(Faces.getRequestParameterValues("bulk:topic"), new String[0]))
+        start(Subject.TOPICS, Action.valueOf(action), "bulk:topic");
+    }
+
+    /** Like {@link #start(String)}, for the selected queues. */
+    public void startForQueues(String action) {
+        start(Subject.QUEUES, Action.valueOf(action), "bulk:queue");
+    }
+
+    private void start(Subject subject, Action action, String field) {
+        List<String> selected = Stream.of(Objects.requireNonNullElse(Faces.getRequestParameterValues(field), new String[0]))
                 .distinct().sorted().toList();
-        if (selected.isEmpty() || selected.size() > MAX_TOPICS) {
-            throw new InputException(Texts.of("Topics", "bulk.selection", MAX_TOPICS));
+        if (selected.isEmpty() || selected.size() > MAX_ITEMS) {
+            throw new InputException(subject.text("selection", MAX_ITEMS));
         }
-        BulkJob started = BulkJob.selected(Action.valueOf(action), selected);
-        show(jobs.add(started.action() == Action.CONFIG ? started : actions().plan(started)));
+        BulkJob started = BulkJob.selected(subject, action, selected);
+        addAndShow(action == Action.CONFIG ? started : steps(subject).plan(started));
     }
 
     /** Plans the release of all topics that a restore has held. */
     public void startRelease() {
-        show(jobs.add(held.plan()));
+        addAndShow(held.plan());
     }
 
     public void load() {
@@ -72,7 +97,7 @@ public class BulkPage {
     }
 
     public void previewValue() {
-        preview(ConfigValues.parse(config, null, value));
+        preview(ConfigValues.parse(getConfig(), null, value));
     }
 
     public void previewReset() {
@@ -81,27 +106,32 @@ public class BulkPage {
 
     /** The plan is a new job, so that the browser's back button leads to the form again. */
     private void preview(String newValue) {
-        show(jobs.add(actions().plan(getJob().withConfig(config, newValue))));
+        addAndShow(steps(getJob().subject()).plan(getJob().withConfig(getConfig(), newValue)));
     }
 
     public void run() {
         if (isDestructive() && !Amounts.normalized(confirmation).equals(String.valueOf(count("READY")))) {
-            throw new InputException(Texts.of("Topics", "bulk.confirm.wrong", count("READY")));
+            throw new InputException(getJob().subject().text("confirm.wrong", count("READY")));
         }
-        jobs.update(id(), actions()::run);
-        show(id());
+        jobs.update(id(), steps(getJob().subject())::run);
+        show(getJob().subject(), id());
     }
 
-    private BulkActions actions() {
-        return new BulkActions(topics, records, me.caller(), Instant.now());
+    private BulkSteps steps(Subject subject) {
+        BulkActions topicActions = new BulkActions(topics, records, me.caller(), Instant.now());
+        return subject == Subject.TOPICS ? topicActions : new QueueBulkActions(queues, groups, shares, topicActions, me.caller());
     }
 
     private static String id() {
         return Faces.getRequestParameter("job");
     }
 
-    private static void show(String id) {
-        Faces.redirect(CurrentUrl.of("topic-bulk", "job", id));
+    private void addAndShow(BulkJob added) {
+        show(added.subject(), jobs.add(added));
+    }
+
+    private static void show(Subject subject, String id) {
+        Faces.redirect(CurrentUrl.of(subject.jobPage(), "job", id));
     }
 
     /** Null if it has expired. */
@@ -112,7 +142,7 @@ public class BulkPage {
         return job;
     }
 
-    /** Whether the user must type the number of topics to confirm. */
+    /** Whether the user must type the number of items to confirm. */
     public boolean isDestructive() {
         return getJob().action() != Action.CONFIG;
     }
@@ -122,27 +152,36 @@ public class BulkPage {
         return getJob().count(Status.valueOf(status));
     }
 
-    /** The action in one sentence, and once it has run, how many topics it succeeded for. */
+    /** The action in one sentence, and once it has run, how many items it succeeded for. */
     public String getSummary() {
         BulkJob shown = getJob();
         if (shown.stage() == BulkJob.Stage.FINISHED) {
             return Texts.of("Topics", "bulk.result", count("DONE"), count("FAILED"), count("SKIPPED"));
         } else if (isDestructive()) {
-            return Texts.of("Topics", "bulk.plan." + shown.action());
+            return shown.subject().text("plan." + shown.action());
         }
-        return shown.value() == null ? Texts.of("Topics", "bulk.plan.reset", shown.config())
-                : Texts.of("Topics", "bulk.plan.CONFIG", ConfigValues.assignment(shown.config(), shown.value()));
+        return shown.value() == null ? shown.subject().text("plan.reset", shown.config())
+                : shown.subject().text("plan.CONFIG", ConfigValues.assignment(shown.config(), shown.value()));
     }
 
     public List<String> getConfigNames() {
         if (configNames == null) {
-            configNames = Await.result(topics.defaults(me.caller())).configs().keySet().stream().sorted().toList();
+            configNames = getJob().subject() == Subject.QUEUES ? groupConfigNames()
+                    : Await.result(topics.defaults(me.caller())).configs().keySet().stream().sorted().toList();
         }
         return configNames;
     }
 
+    private List<String> groupConfigNames() {
+        return Await.result(shares.settings(me.caller(), getJob().items().get(0).topic())).stream().map(Setting::name)
+                .filter(name -> !name.startsWith(JMS_CONFIGS)).toList();
+    }
+
     public String getConfig() {
-        return config;
+        if (config != null) {
+            return config;
+        }
+        return getJob().subject() == Subject.QUEUES ? "share.delivery.count.limit" : ConfigEffects.TIME;
     }
 
     public void setConfig(String config) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.milena.broker.api.operation.DisplacedStatus;
 import org.milena.broker.api.operation.DisplacedStatus.Range;
 import org.milena.broker.api.operation.TopicOperations;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
 import org.milena.web.page.Await;
@@ -28,6 +29,9 @@ public class DisplacedPage {
     private TopicOperations topics;
     @Inject
     private CurrentUser me;
+
+    @Inject
+    private JmsLabels jmsLabels;
     @Inject
     private Notices notices;
 
@@ -52,7 +56,7 @@ public class DisplacedPage {
     /** The user must have typed the topic's name as a confirmation. */
     public void discard() {
         load(); // needed to render the page again if the form is rejected
-        if (!getTopic().equals(Amounts.normalized(confirmation))) {
+        if (!jmsLabels.isNameOf(getTopic(), confirmation)) {
             throw new InputException(Texts.of("Tiered", "displaced.wrong", getTopic()));
         }
         Await.result(topics.discardDisplaced(me.caller(), getTopic(), partition(), parameter("id")));

@@ -15,6 +15,7 @@ import org.milena.broker.api.operation.RecordOperations;
 import org.milena.broker.api.operation.RecordOperations.Offsets;
 import org.milena.broker.api.operation.TopicOperations;
 import org.milena.broker.api.operation.TopicOperations.TopicOverview;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Amounts;
 import org.milena.web.page.Await;
@@ -47,6 +48,9 @@ public class TopicCleanup {
 
     @Inject
     private CurrentUser me;
+
+    @Inject
+    private JmsLabels jmsLabels;
 
     @Inject
     private Notices notices;
@@ -121,7 +125,7 @@ public class TopicCleanup {
     /** Deletes the topic. The user must have typed the topic's name as a confirmation. */
     public void deleteTopic() {
         load();
-        if (!getTopic().equals(Amounts.normalized(confirmation))) {
+        if (!jmsLabels.isNameOf(getTopic(), confirmation)) {
             throw new InputException(Texts.of("Topics", "delete.wrong", getTopic()));
         }
         deletions().requireSameTopic(getTopic(), parameter("topic:id"));

@@ -16,6 +16,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.api.operation.TopicQuery.Order;
 import org.milena.broker.api.operation.TopicQuery.Owner;
+import org.milena.web.deadletters.EmptyLetterTopics;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
@@ -46,6 +47,9 @@ public class TopicList {
     private CurrentUser me;
 
     @Inject
+    private EmptyLetterTopics emptyTopics;
+
+    @Inject
     private ListParameters parameters;
 
     private Page<TopicOverview> page;
@@ -63,7 +67,7 @@ public class TopicList {
 
     private Page<TopicOverview> overview(TopicQuery query) {
         NameLimits limits = parameters.isInternal() ? me.limits() : me.limits().and(NameOwner.APPLICATION_GROUPS);
-        return Await.result(topics.overview(me.caller(), query, limits));
+        return Await.result(topics.overview(me.caller(), query, limits.and(emptyTopics.filter())));
     }
 
     public Page<TopicOverview> getPage() {

@@ -53,7 +53,7 @@ class ReplicationPointsTest {
         assertThat(found).hasSize(5);
         assertThat(found.get(0).text()).isEqualTo("Under-replicated partitions (51): orders-1, __consumer_offsets (50 partitions).");
         assertThat(found.get(0).page()).isEqualTo("/milena/overview?list=under-replicated");
-        assertThat(found.get(4)).isEqualTo(new Point("Problems of this kind: 7 in total.", "/milena/overview?list=stalled-followers", false));
+        assertThat(found.get(4)).isEqualTo(new Point("Stalled followers: 7 in total.", "/milena/overview?list=stalled-followers", false));
 
         List<Partition> topics = IntStream.range(0, 10).mapToObj(i -> new Partition("t" + i, 0)).toList();
         found = lines(new ReplicationStatus(List.of(3), topics, List.of(), List.of(), List.of()));

@@ -27,7 +27,7 @@ class ServicePointsTest {
         assertThat(lines(Service.CONNECT, new ServiceReport("RUNNING", "", failures, List.of()), false)).hasSize(4)
                 .startsWith(new Point("Connector a has failed: No plugin", "/milena/connector?name=a", true),
                         new Point("Task 2 of connector b has failed: " + "x".repeat(300) + "…", "/milena/connector?name=b", true))
-                .endsWith(new Point("Problems of this kind: 5 in total.", "/milena/overview?list=connect-failed", true));
+                .endsWith(new Point("Failed connectors: 5 in total.", "/milena/overview?list=connect-failed", true));
     }
 
     @Test

@@ -37,7 +37,7 @@ final class JmsPages {
             Wait.untilAsserted("the old address lists the queue with its figures", () -> {
                 page.navigate(console.url() + "/jms?q=" + id);
                 Assertions.assertThat(page.locator("#list tbody a.name").allTextContents()).containsExactly(queue);
-                Assertions.assertThat(page.locator("#list tbody td").allInnerTexts()).containsExactly("1", "0", "0", "0", "1", "0");
+                Assertions.assertThat(page.locator("#list tbody td.number").allInnerTexts()).containsExactly("1", "0", "0", "0", "1", "0");
             });
             assertThat(page.locator("#menu [aria-current=page]")).hasText("Queues");
             page.click("#kinds a:text-is('All')");

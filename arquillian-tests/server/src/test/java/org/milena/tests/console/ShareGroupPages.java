@@ -101,7 +101,7 @@ final class ShareGroupPages {
             });
             Wait.untilAsserted("the rejected record is finished", () -> {
                 page.navigate(console.url() + "/groups?type=share&q=" + topic);
-                List<String> cells = page.locator("#list tbody td").allInnerTexts();
+                List<String> cells = page.locator("#list tbody td.number").allInnerTexts();
                 Assertions.assertThat(cells).hasSize(6);
                 Assertions.assertThat(List.of(cells.get(3), cells.get(5))).as("dead letters and consumers").containsExactly("1", "1");
             });

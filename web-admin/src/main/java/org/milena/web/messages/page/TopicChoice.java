@@ -12,6 +12,7 @@ import org.milena.broker.api.operation.TopicOperations.TopicOverview;
 import org.milena.broker.api.operation.TopicQuery;
 import org.milena.broker.api.operation.TopicQuery.Order;
 import org.milena.broker.api.operation.TopicQuery.Owner;
+import org.milena.web.deadletters.EmptyLetterTopics;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.ListParameters;
@@ -28,6 +29,9 @@ public class TopicChoice {
     private CurrentUser me;
 
     @Inject
+    private EmptyLetterTopics emptyTopics;
+
+    @Inject
     private ListParameters parameters;
 
     private Page<TopicOverview> page;
@@ -42,7 +46,7 @@ public class TopicChoice {
 
     private Page<TopicOverview> list(ListQuery part, Owner owner) {
         TopicQuery query = new TopicQuery(part, Order.NAME, /* descending */ false, /* internal */ true, /* unhealthy */ false, owner);
-        return Await.result(topics.overview(me.caller(), query, me.limits()));
+        return Await.result(topics.overview(me.caller(), query, me.limits().and(emptyTopics.filter())));
     }
 
     /** The number of Milena's own topics, whether or not they are listed. */

@@ -9,6 +9,7 @@ import org.milena.broker.api.operation.ListQuery;
 import org.milena.broker.api.operation.Page;
 import org.milena.broker.api.security.Acl;
 import org.milena.broker.api.security.AclOperations;
+import org.milena.web.jms.JmsLabels;
 import org.milena.web.login.CurrentUser;
 import org.milena.web.page.Await;
 import org.milena.web.page.CurrentUrl;
@@ -30,6 +31,9 @@ public class AclPage {
     private CurrentUser me;
 
     @Inject
+    private JmsLabels jmsLabels;
+
+    @Inject
     private ListParameters asked;
 
     @Inject
@@ -38,7 +42,8 @@ public class AclPage {
     private Page<Acl> page;
 
     public void load() {
-        page = Await.result(acls.list(me.caller(), new ListQuery(asked.getSearch(), asked.getFrom(), asked.getSize())));
+        String search = jmsLabels.searchText(asked.getSearch());
+        page = Await.result(acls.list(me.caller(), new ListQuery(search, asked.getFrom(), asked.getSize())));
     }
 
     /** Then shows the principal's ACLs, so that the new one and its warning are not on a later page. */

@@ -1,9 +1,9 @@
-// The selection of the topic list. It is kept outside the table, because a live refresh replaces the rows and may move a topic to another page.
+// The selection of a list with m:selection. It is kept outside the table, because a live refresh replaces the rows and may move one to another page.
 document.addEventListener('DOMContentLoaded', function () {
   'use strict';
-  const FIELD = 'bulk:topic';
   const bar = document.getElementById('selection');
   if (!bar) return;
+  const FIELD = bar.dataset.field;
   const form = bar.closest('form');
   const selected = new Set();
   const boxes = () => [...form.querySelectorAll(`input[name="${FIELD}"]`)];
@@ -16,13 +16,15 @@ document.addEventListener('DOMContentLoaded', function () {
       all.checked = rows.length > 0 && rows.every(box => box.checked);
       all.indeterminate = !all.checked && rows.some(box => box.checked);
     }
-    bar.hidden = selected.size === 0;
+    bar.hidden = selected.size === 0 && bar.dataset.pinned !== 'true';
+    document.getElementById('select-none').hidden = selected.size === 0;
     const count = document.getElementById('selected');
     const text = count.dataset.text.replace('{0}', selected.size);
     if (count.textContent !== text) count.textContent = text;
   }
 
   form.addEventListener('change', function ({target}) {
+    if (target.id !== 'select-all' && target.name !== FIELD) return;
     (target.id === 'select-all' ? boxes() : [target]).forEach(box => target.checked ? selected.add(box.value) : selected.delete(box.value));
     render();
   });
@@ -37,7 +39,7 @@ document.addEventListener('DOMContentLoaded', function () {
   });
   form.addEventListener('formdata', function ({formData}) {
     formData.delete(FIELD);
-    selected.forEach(topic => formData.append(FIELD, topic));
+    selected.forEach(value => formData.append(FIELD, value));
   });
   // The back button restores the checkboxes after the document has loaded.
   window.addEventListener('pageshow', function () {

@@ -26,6 +26,7 @@ public final class PageTests {
         tests.put("REST: a token gives access until it is revoked", RestApi::aTokenGivesAccessUntilRevoked);
         tests.put("share groups: REST has the operations of the pages", ShareGroupPages::restHasTheOperationsOfThePages);
         tests.put("share groups: REST has the unfinished records", ShareGroupPages::restHasTheUnfinishedRecords);
+        tests.put("queues: REST searches and sorts them", QueuePages::restListsTheQueues);
         tests.put("dead letters: REST counts, replays and discards them", DeadLetterPages::restHasTheDeadLetters);
         tests.put("forms and query parameters keep non-ASCII text", NonAsciiText::formsKeepText);
         tests.put("non-ASCII and garbled credentials log in", NonAsciiText::credentialsLogIn);
@@ -84,6 +85,8 @@ public final class PageTests {
         tests.put("share groups: unfinished records are listed, delivered and moved", ShareGroupPages::unfinishedRecordsAreBrowsed);
         tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);
         tests.put("JMS: destinations are created, listed and browsed by their JMS names", JmsPages::destinationsHaveTheirJmsNames);
+        tests.put("queues: they are sorted, selected and changed together", QueuePages::queuesAreSortedAndChangedTogether);
+        tests.put("queues: their pages show JMS names, and actions on the first screen", PageRules::holdOnThePagesOfAQueue);
         tests.put("Connect: the pages explain how to deploy it", ConnectPages::explainHowToAddConnect);
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
         tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);

@@ -8,11 +8,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
 import org.milena.tests.console.OidcPages;
+import org.milena.tests.console.PageRules;
 import org.milena.tests.console.PageTests;
 
 /** Runs the console's browser tests: all of them on WildFly, and the smoke tests on Payara. */
@@ -45,6 +47,12 @@ class ConsoleIT {
             OidcPages.bindsUsersToSubjects(console);
         }
         OidcPages.passwordsWorkWhileTheProviderIsDown(console);
+    }
+
+    @Test
+    @LongRun
+    void everyPageKeepsTheRulesWithManyQueues() throws Exception {
+        PageRules.holdOnEveryPage(console);
     }
 
     @TestFactory

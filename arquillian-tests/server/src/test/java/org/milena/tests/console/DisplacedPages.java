@@ -89,7 +89,7 @@ public final class DisplacedPages {
     private void checkPages(Page page) throws IOException {
         awaitListed(onPage);
         Wait.until("the alert", () -> {
-            page.navigate(console.url() + "/overview");
+            page.navigate(console.url() + "/overview?list=tiered-displaced");
             return page.locator("a[href$='" + onPage + "#displaced']").count() > 0;
         });
         page.click("a[href$='" + onPage + "#displaced']");

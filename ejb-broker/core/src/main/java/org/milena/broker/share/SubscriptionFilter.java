@@ -56,8 +56,8 @@ final class SubscriptionFilter {
 
     /** @param input null if the headers were not read, or are too large */
     boolean excludes(BatchRecords record, SelectorInput input) {
-        if (groupId != null && record.onlyGroup() != null && !Arrays.equals(groupId, record.onlyGroup())) {
-            return true;
+        if (groupId != null && record.onlyGroup() != null) {
+            return !Arrays.equals(groupId, record.onlyGroup());
         }
         try {
             return input != null && (isLocal(input) || selector != null && !selector.matches(input));

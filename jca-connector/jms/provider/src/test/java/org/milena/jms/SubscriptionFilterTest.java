@@ -98,12 +98,12 @@ class SubscriptionFilterTest {
         try (JMSContext context = shop.createContext();
              var producer = new KafkaProducer<>(cluster.kafkaConfig("shop"), new StringSerializer(), new StringSerializer())) {
             Topic topic = context.createTopic("shop.replays");
-            JMSConsumer meant = context.createSharedDurableConsumer(topic, "shop-meant");
+            JMSConsumer meant = context.createSharedDurableConsumer(topic, "shop-meant", "kind = 'news'");
             List<JMSConsumer> others = List.of(context.createSharedDurableConsumer(topic, "shop-other"), context.createConsumer(topic));
             ProducerRecord<String, String> replay = new ProducerRecord<>("shop.replays", "replay");
             replay.headers().add(JmsHeaders.BODY, "text".getBytes(UTF_8)).add(JmsHeaders.ONLY_GROUP, "shop-meant:jms-durable".getBytes(UTF_8));
             producer.send(replay).get();
-            context.createProducer().send(topic, "for all");
+            ofKind(context, "news").send(topic, "for all");
 
             assertThat(drain(meant)).containsExactly("replay", "for all");
             for (JMSConsumer consumer : others) {

@@ -26,8 +26,10 @@ public record RecordFilter(Selector selector, String localToken, String subscrip
     /** @throws SelectorLimitException if the selector is too costly for the record */
     public boolean excludes(ConsumedRecord record, Uuid topicId) {
         String onlyGroup = subscription == null ? null : MessageCodec.header(record, JmsHeaders.ONLY_GROUP);
-        return onlyGroup != null && !onlyGroup.equals(subscription)
-                || localToken != null && localToken.equals(MessageCodec.header(record, JmsHeaders.CONNECTION))
+        if (onlyGroup != null) { // It was selected once, perhaps by another provider, and must not be lost to a second opinion.
+            return !onlyGroup.equals(subscription);
+        }
+        return localToken != null && localToken.equals(MessageCodec.header(record, JmsHeaders.CONNECTION))
                 || selector != null && !MessageCodec.evaluate(selector, record, topicId);
     }
 

@@ -249,7 +249,8 @@ class ReplayTest {
         assertThat(topic.run(REPLAY, NONE).problem()).contains("no longer exists");
         assertThat(topic.open()).containsExactly("b");
         assertThat(Await.result(topic.sources.records().read(ANNA, new RecordQuery(topic.original, 1, 0, 10, false))).records().get(0).headers())
-                .extracting(header -> header.name() + "=" + new String(header.value(), UTF_8)).containsExactly("JMS_MilenaOnlyGroup=audit:jms-durable");
+                .extracting(header -> header.name() + "=" + new String(header.value(), UTF_8))
+                .containsExactly("JMS_MilenaOnlyGroup=audit:jms-durable");
     }
 
     @Test

@@ -64,8 +64,8 @@ class SelectorIndexTest {
     private InspectedRecords read(long offset, Fetcher fetcher) throws IOException {
         reads++;
         Header[] headers = {new RecordHeader("id", log.get((int) offset).getBytes(UTF_8))};
-        try (BatchRecords batch = new BatchRecords(MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(0, null, new byte[0], headers))
-                .buffer())) {
+        SimpleRecord record = new SimpleRecord(0, null, new byte[0], headers);
+        try (BatchRecords batch = new BatchRecords(MemoryRecords.withRecords(offset, Compression.NONE, record).buffer())) {
             return InspectedRecords.read(batch, Uuid.ZERO_UUID, 0, offset, offset, new InspectedRecords.Criteria(fetcher.selector(),
                     SubscriptionFilter.NONE, records.unfinished().waiting.cursors.indexedNames()), () -> false);
         }

@@ -13,14 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EqualityTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"x = '7'", "'7' = x", "x = 7", "x = 007", "x = 0x7", "x = ''", "x = 'true'", "x = 16777217", "1 < 2 AND (x = 7 AND TRUE)"})
+    @ValueSource(strings = {"x = '7'", "'7' = x", "x = 7", "x = 007", "x = 0x7", "x = ''", "x = 'true'", "x = 16777217",
+        "1 < 2 AND (x = 7 AND TRUE)"})
     void aMatchingRecordHasTheHashOrMayEqualAny(String text) {
         Selector selector = Selector.parse(text);
         Stream<SelectorInput> typed = Stream.of("7", "", "true", 7, 7L, (byte) 7, 7f, 7d, true, 16_777_216f, 16_777_217)
                 .map(value -> Selectors.typed(Map.of("x", value)));
         Stream<SelectorInput> untyped = Stream.of("7", "07", "+7", "7.0", "7e0", "", "true").map(value -> Selectors.headers("x", value));
         List<SelectorInput> matching = Stream.concat(typed, untyped).filter(selector::matches).toList();
-        assertThat(matching).isNotEmpty().allSatisfy(record -> assertThat(Equality.hashOf("x", record)).isIn(selector.equality().hash(), Equality.ANY));
+        assertThat(matching).isNotEmpty()
+                .allSatisfy(record -> assertThat(Equality.hashOf("x", record)).isIn(selector.equality().hash(), Equality.ANY));
     }
 
     @ParameterizedTest

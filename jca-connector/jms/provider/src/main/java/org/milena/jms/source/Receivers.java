@@ -59,7 +59,8 @@ public final class Receivers implements AutoCloseable {
     public Receivers(Cluster cluster, Supplier<Cluster> fetchClients, Executor threads, JmsCatalog catalog, Runnable settle) {
         this.settle = settle;
         this.cluster = cluster;
-        this.lot = new Parking.Lot(new FetchClients(fetchClients), new ShareWatches(fetchClients, threads), new Turns(threads));
+        Turns turns = new Turns(threads);
+        this.lot = new Parking.Lot(new FetchClients(fetchClients, turns), new ShareWatches(fetchClients, threads), turns);
         this.catalog = catalog;
         this.tails = new Tails(cluster, fetchClients, threads, catalog);
     }

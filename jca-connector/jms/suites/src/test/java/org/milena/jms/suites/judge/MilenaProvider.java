@@ -97,7 +97,8 @@ final class MilenaProvider implements Provider {
     @Override
     public void settle(Names names, Line line, Session session, Duration patience) throws Exception {
         if (line.step() instanceof Step.OpenConsumer open && !open.source().isQueue() && open.source() != Source.TOPIC) {
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group(names, open.source())), LIKE_A_QUEUE)).all().get();
+            ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, group(names, open.source()));
+            admin.incrementalAlterConfigs(Map.of(group, LIKE_A_QUEUE)).all().get();
         }
         if (line.step() instanceof Step.End end && end.ending() == Ending.COMMIT) {
             TopicContents.awaitMarkers(admin);

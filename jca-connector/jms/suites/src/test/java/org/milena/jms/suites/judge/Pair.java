@@ -45,7 +45,8 @@ record Pair(Trait first, Trait second, Source kind, boolean isXa) {
     }
 
     static Stream<Pair> in(Backlog backlog) {
-        return backlog.modes.stream().flatMap(mode -> of(backlog.traits, backlog.source.isQueue() ? Source.QUEUE_1 : backlog.source, mode == Mode.XA));
+        Source kind = backlog.source.isQueue() ? Source.QUEUE_1 : backlog.source;
+        return backlog.modes.stream().flatMap(mode -> of(backlog.traits, kind, mode == Mode.XA));
     }
 
     private static Stream<Pair> of(Set<Trait> traits, Source kind, boolean isXa) {

@@ -244,18 +244,16 @@ public final class ShareConsumer {
     public void resume(Cluster newFetching) {
         fetching = newFetching;
         topics = new ConsumedTopics(newFetching);
-        wholeTopic().resume();
         probe();
     }
 
     /**
-     * For a consumer {@link #ofWholeTopic} that is suspended: keeps its membership and its {@link #watchTargets} up to date. One with a selector
-     * leaves its group meanwhile, because a group has room for fewer members than there may be selectors.
+     * For a consumer {@link #ofWholeTopic} that is suspended: keeps its membership and its {@link #watchTargets} up to date.
      *
      * @return the nanoseconds until the next call
      */
     public long rest() {
-        return wholeTopic().rest(options.selector() == null);
+        return wholeTopic().rest();
     }
 
     /** Empty while the topic is not known. The leader is -1 where there is none. */

@@ -89,33 +89,16 @@ final class WholeTopic implements ShareAssignment {
         }
     }
 
-    private void leaveSeat(Deadline deadline) {
-        membership.leave(deadline);
-        if (hasSeat) {
-            hasSeat = false;
-            seats.release();
-        }
-    }
-
     /** Like {@link #maintain}, and returns the nanoseconds until the next call. A failure is left for a fetch to find. */
-    long rest(boolean staysMember) {
+    long rest() {
         if (dueNanos - System.nanoTime() <= 0) {
             describe();
             failure = null;
         }
-        if (!left && staysMember) {
+        if (!left) {
             maintainMembership();
-            return nanosUntilDue();
         }
-        leaveSeat(Deadline.after(REQUEST_MS));
-        return Math.max(0, dueNanos - System.nanoTime());
-    }
-
-    /** The rest is over. */
-    void resume() {
-        if (!membership.isMember()) {
-            membership.joinAfter(JOIN_AFTER_MS);
-        }
+        return nanosUntilDue();
     }
 
     /** As last described; null before. */
@@ -153,6 +136,10 @@ final class WholeTopic implements ShareAssignment {
     @Override
     public void leave(Deadline deadline) {
         left = true;
-        leaveSeat(deadline);
+        membership.leave(deadline);
+        if (hasSeat) {
+            hasSeat = false;
+            seats.release();
+        }
     }
 }

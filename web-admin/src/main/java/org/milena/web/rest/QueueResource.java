@@ -38,7 +38,8 @@ public class QueueResource {
     public QueueView get(@PathParam("group") String id) {
         QueueRow row = rows.describe(id);
         if (row.queue().kind() == Kind.SHARE_GROUP && !row.queue().hasGroup()) {
-            throw new ProblemException(Problem.of(404, "Queue " + id + " does not exist, or you may not describe it"));
+            throw new ProblemException(Problem.of(404, "Queue " + id + " does not exist, or you may not describe it. Use the id that the "
+                    + "list has, which differs from a JMS name with special characters"));
         }
         return QueueView.of(row);
     }

@@ -1,7 +1,5 @@
 package org.milena.setup.jms;
 
-import static org.milena.setup.jms.JBossCli.quote;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +55,7 @@ final class ArtemisBacklog {
     private Map<String, Long> countPersistent(Map<String, JsonNode> queues) throws IOException {
         List<String> operations = new ArrayList<>();
         queues.forEach((queue, state) -> {
-            String address = server + "/runtime-queue=" + quote(queue);
+            String address = server + "/runtime-queue=" + JBossCli.quoteExisting(queue);
             operations.add(address + ":count-messages(filter=\"AMQDurable='NON_DURABLE'\")");
             if (scheduled(state) <= MAX_LISTED_SCHEDULED) {
                 operations.add(address + ":list-scheduled-messages");

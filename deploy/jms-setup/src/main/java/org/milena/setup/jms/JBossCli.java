@@ -26,6 +26,11 @@ record JBossCli(Tool tool) {
         return '"' + value + '"';
     }
 
+    /** For a name that the server has chosen. Artemis writes a backslash before each period in the name of a subscription. */
+    static String quoteExisting(String name) {
+        return '"' + SPECIAL.matcher(name).replaceAll(match -> Character.isISOControl(match.group().charAt(0)) ? quote(name) : "\\\\$0") + '"';
+    }
+
     /** The results of an operation on a wildcard address, by the last name in their address. */
     static Map<String, JsonNode> byName(JsonNode results) {
         Map<String, JsonNode> byName = new LinkedHashMap<>();

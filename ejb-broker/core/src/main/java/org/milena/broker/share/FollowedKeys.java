@@ -69,7 +69,7 @@ final class FollowedKeys {
             offset = records.keys.successor(offset);
             withdraw(offset);
         }
-        if (offset != NONE && (claim.heldBefore == NONE || claim.heldBefore < offset)) { // A member takes its records in the order of their offsets.
+        if (offset != NONE) {
             offers.put(offset, claim);
             records.waiting.membersWithNews.add(claim.member);
             offersByMember.computeIfAbsent(claim.member, member -> new RankedOffsets()).add(offset, records.waiting.priorities.of(offset));

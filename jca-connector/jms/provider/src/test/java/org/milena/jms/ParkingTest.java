@@ -56,6 +56,7 @@ class ParkingTest {
             }
             assertThat(members(cluster)).isLessThanOrEqualTo(MEMBERS);
             awaitParking(cluster);
+            Wait.until("a parked consumer counts as a member", () -> members(cluster) > 0);
             assertThatThrownBy(() -> other.unsubscribe("shop-archive")).as("it is still in use").isInstanceOf(JMSRuntimeException.class);
 
             send(other, other.createQueue("shop.idle"), "1", "2");

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.broker.api.operation.Caller;
+import org.milena.broker.api.operation.GroupOperations.PartitionName;
 import org.milena.protocol.jms.JmsHeaders;
 
 /** A message that is not for a subscription does not exist for it, and one that is not due does not hold up a queue. */
@@ -109,6 +111,25 @@ class SubscriptionFilterTest {
             for (JMSConsumer consumer : others) {
                 assertThat(next(consumer).getBody(String.class)).isEqualTo("for all");
             }
+        }
+    }
+
+    @Test
+    void aSessionThatHoldsAGroupAlsoGetsTheMessageThatItHasPassed() {
+        try (JMSContext context = shop.createContext(JMSContext.SESSION_TRANSACTED); JMSContext sender = shop.createContext()) {
+            Queue queue = context.createQueue("shop.passed");
+            ofKind(sender, "reminder").setDeliveryDelay(HOUR_MS).send(queue, "delayed");
+            ofKind(sender, "order").send(queue, "first");
+            JMSConsumer consumer = context.createConsumer(queue);
+            assertThat(drain(consumer)).containsExactly("first");
+            cluster.brokers.get(0).broker().operations().shareGroups().deliverNow(new Caller("anna", Caller.Origin.CONSOLE, null), "shop.passed",
+                    new PartitionName("shop.passed", 0), 0).toCompletableFuture().join();
+            ofKind(sender, "order").send(queue, "last");
+            assertThat(drain(consumer)).containsExactly("delayed", "last");
+            context.rollback();
+            assertThat(drain(consumer)).containsExactly("first", "delayed", "last");
+            context.commit();
+            assertThat(drain(consumer)).isEmpty();
         }
     }
 

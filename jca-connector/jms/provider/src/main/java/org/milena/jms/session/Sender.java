@@ -130,7 +130,7 @@ final class Sender {
         boolean mayOvertake = to instanceof Queue && !(to instanceof TemporaryQueue);
         if (options.priority() != Message.DEFAULT_PRIORITY && !mayOvertake && WARNED_OF_PRIORITY.compareAndSet(false, true)) {
             LOG.log(Level.WARNING, "A message for " + to + " has priority " + options.priority() + ". Selectors can use it, but a message overtakes "
-                    + "others only in a queue that is not temporary. This is logged once");
+                    + "others only in a queue that is not temporary, or in a subscription with milena.share.priority.enable. This is logged once");
         }
     }
 

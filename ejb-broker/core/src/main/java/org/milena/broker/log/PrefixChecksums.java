@@ -1,6 +1,9 @@
 package org.milena.broker.log;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The checksums of some prefixes of a segment. Two of them vouch for the batches in between, so a copy of a few batches need not read the whole
@@ -55,14 +58,16 @@ final class PrefixChecksums {
 
     /** Takes over the prefixes of a check that has confirmed the segment's checksum, and keeps those of later appends. */
     synchronized void complete(PrefixChecksums confirmed) {
-        long[] later = Arrays.copyOf(entries, 2 * count);
-        add(0, 0);
-        distance = confirmed.distance;
-        entries = confirmed.entries;
-        count = confirmed.count;
-        for (int at = 0; at < later.length; at += 2) {
-            add((int) later[at], later[at + 1]);
+        List<Prefix> all = Stream.of(List.of(Prefix.EMPTY), confirmed.toList(), toList()).flatMap(List::stream).toList();
+        all.forEach(prefix -> add(prefix.size(), prefix.checksum()));
+    }
+
+    private synchronized List<Prefix> toList() {
+        List<Prefix> all = new ArrayList<>(count);
+        for (int index = 0; index < count; index++) {
+            all.add(get(index));
         }
+        return all;
     }
 
     synchronized void clear() {

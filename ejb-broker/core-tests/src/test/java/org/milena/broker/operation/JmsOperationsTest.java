@@ -62,6 +62,7 @@ class JmsOperationsTest {
             "transaction.state.log.num.partitions", "1");
     private static final String SUBSCRIPTION = new SubscriptionId("shop 1", "eu: all", true).groupId();
     private static final Destination NEWS = new Destination("own/news", "own--u002Fnews", false);
+    private static final String SELECTOR = "region = 'eu'";
 
     private static EmbeddedBroker broker;
     private static Operations operations;
@@ -100,9 +101,10 @@ class JmsOperationsTest {
         send(operations, grown, 1);
 
         get(operations.topics().create(ANNA, new NewTopic(NEWS.topic(), 1, 1, Map.of())));
-        send(operations, NEWS.topic(), 0);
+        send(operations, NEWS.topic(), 0, new Header("region", "eu".getBytes(StandardCharsets.UTF_8)));
         startGroup(operations, SUBSCRIPTION, NEWS.topic());
-        get(operations.shareGroups().alterSettings(ANNA, SUBSCRIPTION, new SubscriptionDefinition(NEWS.topic(), "eu", false, true).configs(true)));
+        get(operations.shareGroups().alterSettings(ANNA, SUBSCRIPTION,
+                new SubscriptionDefinition(NEWS.topic(), SELECTOR, false, true).configs(true)));
         startGroup(operations, "workers", large);
     }
 
@@ -153,7 +155,7 @@ class JmsOperationsTest {
 
     @Test
     void anUnmarkedTopicIsFoundByItsSubscription() throws Exception {
-        Definition definition = new Definition(SUBSCRIPTION, "eu: all", "shop 1", true, true, NEWS, "eu", false, false);
+        Definition definition = new Definition(SUBSCRIPTION, "eu: all", "shop 1", true, true, NEWS, SELECTOR, false, false);
         Wait.untilAsserted("the figures", () -> assertThat(get(jms.topics(ANNA, search("shop 1"))).entries())
                 .containsExactly(new Topic(NEWS, List.of(new Subscription(definition, new Backlog(1, true, 0, 0), 0)))));
         assertThat(jms.subscriptionOfGroup(ANNA, SUBSCRIPTION)).hasValue(definition);

@@ -1,9 +1,14 @@
 # Part of bin/milena: the archive for class data sharing, from which the JVM maps classes instead of parsing and verifying them.
 # shellcheck shell=sh
 
+checksum() {
+    cksum | cut -d ' ' -f 1
+}
+
 # Sets archive_name. An archive fits only one Java build, and one release at one path.
+# The file's name continues with its checksum, because the JVM would execute damaged classes.
 name_class_archive() {
-    archive_name=classes-$({ echo "$home"; cat "$home/VERSION"; "$java" -fullversion 2>&1 | grep 'full version'; } | cksum | cut -d ' ' -f 1).jsa
+    archive_name=classes-$({ echo "$home"; cat "$home/VERSION"; "$java" -fullversion 2>&1 | grep 'full version'; } | checksum)
 }
 
 # Sets sharing to the option that uses an archive, or to nothing. Without an archive, it asks for one by creating the directory recording.
@@ -14,8 +19,8 @@ choose_class_archive() {
         *-Xshare:* | *-XX:SharedArchiveFile=* | *-XX:ArchiveClassesAtExit=* | *-XX:AOT*) return ;;
     esac
     name_class_archive
-    for archive in "$home/lib/$archive_name" "$server/tmp/$archive_name"; do
-        if [ -r "$archive" ]; then
+    for archive in "$home/lib/$archive_name"-*.jsa "$server/tmp/$archive_name"-*.jsa; do
+        if [ -r "$archive" ] && [ "${archive##*-}" = "$(checksum < "$archive").jsa" ]; then
             sharing=-XX:SharedArchiveFile=$archive
             return
         fi
@@ -24,12 +29,12 @@ choose_class_archive() {
     mkdir "$recording" 2> /dev/null || true
 }
 
-# Takes the exit status of a JVM that has ended while it was starting. A damaged archive would end every one, unlike SIGKILL and SIGTERM.
+# Takes the exit status of a JVM that has ended while it was starting. If the archive was the cause, it would end every start.
 distrust_class_archive() {
     [ "$1" = 137 ] || [ "$1" = 143 ] || rm -f "$server"/tmp/classes-*.jsa
 }
 
-# The temporary server gets none of the caller's variables, so it cannot reach the caller's data or join a cluster. Nobody can log in to it.
+# The temporary server gets none of the caller's variables, so it cannot reach the caller's data or join a cluster.
 exec_recorder() {
     exec env -i PATH="$PATH" LANG="$LANG" JAVA_HOME="${JAVA_HOME:-}" MILENA_BASE="$recording" MILENA_TIMEOUT="$timeout" MILENA_SERVICES=none \
         JAVA_OPTS='-Xmx512m -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=classes.jsa' MILENA_LISTENERS=SASL_PLAINTEXT://127.0.0.1:0 \
@@ -45,7 +50,7 @@ end_recorder() {
     rm -rf "$recording" "$archive.$$"
 }
 
-# record_classes ARCHIVE CONDITION...: gives up as soon as the condition fails.
+# record_classes ARCHIVE_PREFIX CONDITION...: gives up as soon as the condition fails.
 # A real server never records: that fails with some agents and JVM options, and would delay its shutdown.
 record_classes() {
     archive=$1 recorder='' has_served=false
@@ -72,9 +77,10 @@ record_classes() {
     mv "$recording/classes.jsa" "$archive.$$"
     chmod 444 "$archive.$$"
     sync "$archive.$$"
+    finished=$archive-$(checksum < "$archive.$$").jsa
     rm -f "$(dirname "$archive")"/classes-*.jsa
-    mv "$archive.$$" "$archive"
-    printf 'Servers that use this Java now start with %s.\n' "$archive"
+    mv "$archive.$$" "$finished"
+    printf 'Servers that use this Java now start with %s.\n' "$finished"
 }
 
 # The temporary server must take no memory or disk space that the real one needs.

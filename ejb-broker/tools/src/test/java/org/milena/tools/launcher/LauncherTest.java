@@ -224,6 +224,16 @@ class LauncherTest {
         assertThat(first).doesNotExist();
 
         milena(0, "stop");
+        milena(0, "start");
+        Path second = classArchive().orElseThrow();
+        milena(0, "stop");
+        Files.delete(second);
+        write(second, "damaged");
+        milena(0, "start");
+        assertThat(classArchive()).isEmpty();
+        assertThat(awaitRecording()).contains("now start with");
+
+        milena(0, "stop");
         environment.put("OUTCOME", "exit");
         milena(1, "start");
         assertThat(classArchive().orElseThrow()).as("it may have ended the JVM").doesNotExist();

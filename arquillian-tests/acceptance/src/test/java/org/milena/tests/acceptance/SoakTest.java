@@ -3,6 +3,7 @@ package org.milena.tests.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,13 +34,15 @@ class SoakTest extends Scenario {
 
     @Override
     Cluster createCluster() throws IOException {
-        return new Cluster().withRecoveryPoints().withJavaOption("-XX:+AlwaysPreTouch");
+        return new Cluster().withRecoveryPoints().withClassArchive().withJavaOption("-XX:+AlwaysPreTouch");
     }
 
     @Test
     @Order(UNDER_LOAD)
     void featuresSurviveRandomFaultsAndNothingKeepsGrowing() throws Exception {
         List<Server> servers = cluster().servers();
+        Path mappings = Path.of("/proc", Long.toString(servers.get(0).jvm().orElseThrow().pid()), "maps");
+        assertThat(mappings).content().containsPattern("/lib/classes-.*\\.jsa");
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         for (int round = 0; round < FAULTS; round++) {
             if (round % faults.size() == 0) { // Every fault occurs once before any is repeated.

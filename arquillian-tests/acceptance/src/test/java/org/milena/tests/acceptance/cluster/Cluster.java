@@ -64,6 +64,13 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
+    /** Has the servers start from the archive of {@code bin/milena optimize}. */
+    public Cluster withClassArchive() {
+        installation.addClassArchive();
+        javaOptions = javaOptions.replace(" -Xshare:auto", "");
+        return this;
+    }
+
     /** Has all servers begin with the release that this checkout has built with {@code -Pdist}. */
     public Cluster withPreviousRelease(Path checkout) {
         installation.addPreviousRelease(checkout);

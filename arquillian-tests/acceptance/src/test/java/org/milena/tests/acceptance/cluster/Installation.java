@@ -31,6 +31,7 @@ public final class Installation {
     private final Set<Path> upgradedBases = new HashSet<>();
     /** Null unless the bases begin with the previous release. */
     private Path previousCheckout;
+    private boolean hasClassArchive;
 
     public Installation(Path directory) {
         this.directory = directory;
@@ -38,6 +39,10 @@ public final class Installation {
 
     void addPreviousRelease(Path checkout) {
         previousCheckout = checkout;
+    }
+
+    void addClassArchive() {
+        hasClassArchive = true;
     }
 
     /** From now on, this build's programs operate the base. */
@@ -54,6 +59,10 @@ public final class Installation {
             }
         }
         run(Path.of(System.getProperty("java.home"), "bin", "jlink"), "-J-XX:TieredStopAtLevel=1", "--add-modules", JRE_MODULES, "--output", jre());
+        if (hasClassArchive) {
+            run(jre().resolve("bin/java"), "-Xshare:dump");
+            run("env", "JAVA_HOME=" + jre(), home().resolve("bin/milena"), "optimize");
+        }
         run("chmod", "-R", "a-w", directory);
     }
 

@@ -86,9 +86,9 @@ public final class EventLoops implements AutoCloseable {
         return List.copyOf(made).stream().filter(thread -> !thread.getName().startsWith(CONTROL)).toList();
     }
 
-    /** The number of data loops of all directories. */
+    /** The number of data loops of all directories. Those of consumers do not count, because producers cannot use their idle time. */
     public synchronized int dataLoopCount() {
-        return data.stream().mapToInt(loops -> loops.all.length).sum();
+        return data.stream().mapToInt(loops -> loops.workers.length * (loops.sockets == null ? 1 : 2)).sum();
     }
 
     /** An executor that never blocks on a disk. */

@@ -47,7 +47,7 @@ public record ConfigRepository(EntityManager entities) {
     }
 
     public void deleteAll(String type, String name) {
-        entities.createQuery("delete from Config c where c.id.type = :type and c.id.name = :name")
-            .setParameter("type", type).setParameter("name", name).executeUpdate();
+        Rows.delete(Config.class, entities,
+            (is, row) -> is.and(is.equal(row.get("id").get("type"), type), is.equal(row.get("id").get("name"), name)));
     }
 }

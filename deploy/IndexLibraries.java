@@ -15,7 +15,7 @@ import org.jboss.jandex.Indexer;
 
 /**
  * Run by the build on a finished EAR or RAR: puts a META-INF/jandex.idx into every library that holds no beans (no META-INF/beans.xml), and hides the
- * JDBC drivers from whoever looks for all there are.
+ * JDBC drivers from the ServiceLoader.
  *
  * <p>WildFly reads every class of every library for annotations, unless it finds this file: of the 22,000 classes in ours none has
  * one that concerns a server, and reading them took half of the whole start. The index is empty, and is true: it lists the classes in

@@ -51,10 +51,15 @@ class BootIT {
     /** Without it WildFly reads every class of a library for annotations: half of the start. */
     @Test
     void everyLibraryHasAnAnnotationIndexOrBeans() throws IOException {
+        assertIndexed(AppServer.ear(), "lib/.*\\.jar");
+        assertIndexed(Path.of(System.getProperty("milena.test.rar")), ".*\\.jar");
+    }
+
+    private static void assertIndexed(Path archive, String pattern) throws IOException {
         List<String> bare = new ArrayList<>();
         int libraries = 0;
-        try (ZipFile ear = new ZipFile(AppServer.ear().toFile())) {
-            for (ZipEntry entry : ear.stream().filter(e -> e.getName().matches("lib/.*\\.jar")).toList()) {
+        try (ZipFile ear = new ZipFile(archive.toFile())) {
+            for (ZipEntry entry : ear.stream().filter(e -> e.getName().matches(pattern)).toList()) {
                 libraries++;
                 Set<String> files = new HashSet<>();
                 try (ZipInputStream jar = new ZipInputStream(ear.getInputStream(entry))) {
@@ -67,7 +72,7 @@ class BootIT {
                 }
             }
         }
-        assertThat(libraries).isGreaterThan(10);
+        assertThat(libraries).isGreaterThan(2);
         assertThat(bare).isEmpty();
     }
 

@@ -34,7 +34,9 @@ class SoakTest extends Scenario {
 
     @Override
     Cluster createCluster() throws IOException {
-        return new Cluster().withRecoveryPoints().withClassArchive().withJavaOption("-XX:+AlwaysPreTouch");
+        // The serial collector would leave garbage in three of four full collections, which counts as live.
+        return new Cluster().withRecoveryPoints().withClassArchive().withJavaOption("-XX:+AlwaysPreTouch")
+                .withJavaOption("-XX:MarkSweepAlwaysCompactCount=1");
     }
 
     @Test

@@ -70,7 +70,7 @@ class CacheSavingsTest {
     @Test
     void withTheCacheNoReaderOfTheLogTailWaitsForTheDisk(@TempDir Path dir) throws Exception {
         Map<String, String> config = Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0", LIMIT, String.valueOf(256 << 20),
-                ALWAYS, "true",
+                ALWAYS, "true", "milena.log.scrub.interval.ms", "0",
                 "ssl.keystore.location", CertificateAuthority.writePemKeystore(TlsServer.BROKER, dir.resolve("broker.pem")).toString());
         String trust = TlsServer.CA.writePemTruststore(dir.resolve("ca.pem")).toString();
         logs = dir.resolve("data");

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -56,15 +57,29 @@ final class TopicReader implements AutoCloseable {
      * end offsets, so an open transaction cannot hide a duplicate.
      */
     void assertExactly(List<String> expected) throws Exception {
-        Wait.untilAsserted("the values of " + consumer.assignment(), Cluster.TIMEOUT, () -> assertThat(poll()).containsAll(expected));
+        Wait.untilAsserted("the values of " + consumer.assignment(), Cluster.TIMEOUT, () -> {
+            pollWhileRecordsArrive(() -> values.size() >= expected.size());
+            assertThat(values).containsAll(expected);
+        });
         var ends = admin.listOffsets(consumer.assignment().stream().collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest()))).all().get();
         values.clear();
         consumer.seekToBeginning(consumer.assignment());
-        Wait.until("the end of " + consumer.assignment(), Cluster.TIMEOUT, () -> {
-            poll();
-            return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue().offset());
-        });
+        Wait.until("the end of " + consumer.assignment(), Cluster.TIMEOUT, () -> pollWhileRecordsArrive(
+                () -> ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue().offset())));
         assertThat(values).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** A fetch returns one remote segment, and a topic may have thousands. Returns whether the condition has ended the polls. */
+    private boolean pollWhileRecordsArrive(BooleanSupplier isDone) throws IOException {
+        int before;
+        do {
+            before = values.size();
+            poll();
+            if (isDone.getAsBoolean()) {
+                return true;
+            }
+        } while (values.size() > before);
+        return false;
     }
 
     @Override

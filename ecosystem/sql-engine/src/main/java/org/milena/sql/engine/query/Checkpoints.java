@@ -4,12 +4,19 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.flink.util.FileUtils;
 import org.milena.sql.protocol.EngineException;
@@ -95,16 +102,28 @@ final class Checkpoints {
         return initial;
     }
 
-    /** Returns the snapshot with the highest id. No job of the query may be running. */
+    /** Returns the snapshot with the highest id. No job of the query may be running, but Flink may still be deleting older snapshots. */
     Optional<Snapshot> latest() {
-        if (!Files.isDirectory(directory)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.find(directory, 3, (file, attributes) -> file.getFileName().toString().equals(METADATA))) {
-            return files.map(Checkpoints::read).max(Comparator.comparingLong(Snapshot::id));
-        } catch (IOException | UncheckedIOException e) {
+        List<Snapshot> found = new ArrayList<>();
+        try {
+            Files.walkFileTree(directory, Set.of(), 3, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    if (file.endsWith(METADATA)) {
+                        read(file).ifPresent(found::add);
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                    return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+                }
+            });
+        } catch (IOException e) {
             throw unusable(directory, e);
         }
+        return found.stream().max(Comparator.comparingLong(Snapshot::id));
     }
 
     void delete() {
@@ -120,13 +139,15 @@ final class Checkpoints {
     }
 
     /** The file starts with a magic number, a version and the id. A damaged file is an error: resuming from an older one would repeat output. */
-    private static Snapshot read(Path metadata) {
+    private static Optional<Snapshot> read(Path metadata) {
         try (DataInputStream in = new DataInputStream(Files.newInputStream(metadata))) {
             if (in.readInt() != org.apache.flink.runtime.checkpoint.Checkpoints.HEADER_MAGIC_NUMBER) {
                 throw new IOException("not a checkpoint");
             }
             in.readInt();
-            return new Snapshot(in.readLong(), metadata.getParent());
+            return Optional.of(new Snapshot(in.readLong(), metadata.getParent()));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         } catch (IOException e) {
             throw unreadable(metadata, e);
         }

@@ -115,6 +115,34 @@ class ForgedBatchTest {
         topic.await("the copy", () -> topic.log(3).logEndOffset() == 1);
     }
 
+    /** Broker 1 leads with a batch that it has not compared since its crash. Broker 2 has the batch only in the bucket, which is down. */
+    private void leadWithoutAReadableCopy() {
+        topic = SimTieredTopic.on(3, Map.of("min.insync.replicas", "1"));
+        topic.awaitServing();
+        topic.cluster().node(3).kill();
+        topic.advance(60_000);
+        topic.write("value");
+        topic.cluster().node(1).kill();
+        topic.awaitLeader(2);
+        topic.awaitEmptyDisks();
+        topic.bucket().when(call -> true, SimBucket.Outcome.FAILS);
+        topic.cluster().node(1).start();
+        topic.advance(60_000);
+        topic.cluster().node(2).kill();
+        topic.awaitLeader(1);
+        topic.cluster().node(2).start();
+        topic.advance(60_000);
+        assertThat(topic.leaderNode().replicas.led("t", 0).followersAt(0)).containsExactly(2);
+    }
+
+    @Test
+    void aFollowerThatCatchesUpDoesNotWaitForReplicasThatCannotRead() {
+        leadWithoutAReadableCopy();
+        assertThat(LogIntegrity.of(topic.log(1)).orElseThrow().uncomparedFrom()).isZero();
+        topic.cluster().node(3).start();
+        topic.await("the copy", () -> topic.log(3).logEndOffset() == 1);
+    }
+
     @Test
     void theOnlyReplicaInSyncDoesNotWait() {
         write(Map.of("min.insync.replicas", "1"));

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.cluster.SimBucket.Call;
 import org.milena.broker.config.RemoteStorageKeys;
-import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.remote.StoredManifest;
 import org.milena.broker.remote.StoredManifest.Segment;
@@ -169,7 +168,7 @@ final class SimTiering {
     /** Each replica has, on its disk or in the bucket, all its records that may not be deleted. */
     void check() {
         bucket.assertNoViolation();
-        if (isInFinalOutage && cluster.nodes.stream().flatMap(node -> node.replicas.partitions().stream()).anyMatch(this::needsBucket)) {
+        if (isInFinalOutage && cluster.nodes.stream().flatMap(node -> node.replicas.partitions().stream()).anyMatch(Partition::awaitsRemoteLog)) {
             repair();
         }
         for (TopicPartition partition : PARTITIONS) {
@@ -184,12 +183,6 @@ final class SimTiering {
             });
         }
         lastCheckMs = cluster.world.millis();
-    }
-
-    /** After a crash, a leader compares its last records with a follower's, which may have them only in the bucket. */
-    private boolean needsBucket(Partition leader) {
-        long uncompared = LogIntegrity.of(leader.log()).orElseThrow().confirmedEnd();
-        return leader.awaitsRemoteLog() || logs(leader.topicPartition()).anyMatch(log -> log.localStartOffset() > uncompared);
     }
 
     /** A leader whose uploads fail raises its log start offset before the manifest's. Its log may be gone by now, so the bounds are estimates. */

@@ -46,6 +46,7 @@ public final class LogIntegrity {
     private volatile int unconfirmedEpoch;
     private volatile long uncomparedFrom;
     private volatile boolean isOnlyInSync;
+    private volatile boolean isOnlyReadable;
     private final long endAtStart;
     private volatile boolean hasHadDamage;
     private volatile boolean isUnrepairable;
@@ -122,10 +123,10 @@ public final class LogIntegrity {
 
     /**
      * Compaction, uploads and recovery points stop at this offset, because no comparison could undo them. They do not wait for a replica that is
-     * out of sync. {@link Long#MAX_VALUE} if there is no limit.
+     * out of sync or cannot read the batches. {@link Long#MAX_VALUE} if there is no limit.
      */
     public long confirmedEnd() {
-        return log.directory().damage().comparesTails() && !isOnlyInSync ? uncomparedFrom : ALL_COMPARED;
+        return log.directory().damage().comparesTails() && !isOnlyInSync && !isOnlyReadable ? uncomparedFrom : ALL_COMPARED;
     }
 
     /** Whether some of these offsets lie between {@link #confirmedEnd} and the appends since the start. */
@@ -135,6 +136,11 @@ public final class LogIntegrity {
 
     public void setOnlyInSync(boolean value) {
         isOnlyInSync = value;
+    }
+
+    /** Whether no other in-sync replica can read the batches at {@link #uncomparedFrom}. */
+    public void setOnlyReadable(boolean value) {
+        isOnlyReadable = value;
     }
 
     /** Whether compaction may have changed or removed batches, here or on another replica. */

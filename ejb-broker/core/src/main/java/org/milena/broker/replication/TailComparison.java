@@ -30,8 +30,8 @@ import org.milena.broker.metadata.MetadataImage.TopicImage;
 
 /**
  * Compares the batches that {@linkplain LogIntegrity#uncomparedFrom no checksum covers after a crash} with those of the other in-sync replicas. A log
- * becomes suspect if all of them contradict it, since one that has crashed too may be the wrong one. It fetches committed records as a consumer
- * does, so the other brokers may run any release, and leaders and followers are treated alike.
+ * becomes suspect if all that can read the batches contradict it, since one that has crashed too may be the wrong one. It fetches committed records
+ * as a consumer does, so the other brokers may run any release, and leaders and followers are treated alike.
  *
  * <p>One request is in flight for each log directory. Confined to the directory's housekeeping thread, which calls {@link #step} once a second.
  */
@@ -42,8 +42,8 @@ public final class TailComparison {
     /** A follower serves only consumers that have a rack. */
     private static final String RACK = "milena-tail-comparison";
 
-    /** What one other replica says of the next batches. */
-    private enum Verdict { CONFIRMED, CONTRADICTED, NONE_YET }
+    /** What other replicas say of the next batches. These are unreadable if they are damaged, or only in a bucket that fails. */
+    private enum Verdict { CONFIRMED, CONTRADICTED, UNREADABLE, NONE_YET }
 
     private final ReplicaManager replicas;
     private final InterBrokerSender peers;
@@ -99,7 +99,10 @@ public final class TailComparison {
             return CompletableFuture.completedFuture(Verdict.NONE_YET);
         }
         long offset = integrity.uncomparedFrom();
-        return ask(log, state.leaderEpoch(), others).thenApply(verdict -> {
+        return ask(log, state.leaderEpoch(), others, Verdict.UNREADABLE).thenApply(verdict -> {
+            if (verdict != Verdict.NONE_YET) {
+                integrity.setOnlyReadable(verdict == Verdict.UNREADABLE);
+            }
             if (verdict == Verdict.CONTRADICTED && integrity.isSound()) {
                 integrity.suspect("brokers " + others + " have other batches from offset " + offset + " on than it has had since a crash");
             }
@@ -132,16 +135,23 @@ public final class TailComparison {
         return topic == null || index >= topic.partitions().size() ? null : topic.partitions().get(index);
     }
 
-    /** Asks one broker after the other, until one does not contradict the log. */
-    private CompletableFuture<Verdict> ask(PartitionLog log, int leaderEpoch, List<Integer> brokers) {
+    /** Asks one broker after the other, as long as they contradict the log or cannot read the batches. */
+    private CompletableFuture<Verdict> ask(PartitionLog log, int leaderEpoch, List<Integer> brokers, Verdict soFar) {
+        if (brokers.isEmpty()) {
+            return CompletableFuture.completedFuture(soFar);
+        }
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         long offset = integrity.uncomparedFrom();
         return peers.send(brokers.get(0), ApiKeys.FETCH, ReplicaFetcher.VERSION, request(log, leaderEpoch, offset)).thenComposeAsync(response -> {
             PartitionImage state = state(log);
             boolean isCurrent = state != null && state.leaderEpoch() == leaderEpoch && integrity.uncomparedFrom() == offset;
             Verdict verdict = isCurrent ? compare(log, ((FetchResponseData) response).responses().get(0).partitions().get(0)) : Verdict.NONE_YET;
-            return verdict == Verdict.CONTRADICTED && brokers.size() > 1 ? ask(log, leaderEpoch, brokers.subList(1, brokers.size()))
-                    : CompletableFuture.completedFuture(verdict);
+            List<Integer> rest = brokers.subList(1, brokers.size());
+            return switch (verdict) {
+                case CONTRADICTED -> ask(log, leaderEpoch, rest, verdict);
+                case UNREADABLE -> ask(log, leaderEpoch, rest, soFar);
+                case CONFIRMED, NONE_YET -> CompletableFuture.completedFuture(verdict);
+            };
         }, thread);
     }
 
@@ -155,6 +165,9 @@ public final class TailComparison {
     private static Verdict compare(PartitionLog log, PartitionData data) {
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         long offset = integrity.uncomparedFrom();
+        if (data.errorCode() == Errors.KAFKA_STORAGE_ERROR.code() || data.errorCode() == Errors.CORRUPT_MESSAGE.code()) {
+            return Verdict.UNREADABLE;
+        }
         if (data.errorCode() != Errors.NONE.code() || !(data.records() instanceof MemoryRecords fetched)) {
             return Verdict.NONE_YET;
         }

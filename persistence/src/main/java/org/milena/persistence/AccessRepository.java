@@ -3,9 +3,6 @@ package org.milena.persistence;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
-import jakarta.persistence.criteria.CriteriaBuilder;
-import jakarta.persistence.criteria.CriteriaDelete;
-import jakarta.persistence.criteria.Root;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -198,11 +195,8 @@ public record AccessRepository(EntityManager entities) {
     public void pruneAudit(long before, long maxEntries) {
         Counter counter = entities.find(Counter.class, AUDIT_COUNTER);
         if (counter != null) {
-            CriteriaBuilder is = entities.getCriteriaBuilder();
-            CriteriaDelete<AuditEntry> delete = is.createCriteriaDelete(AuditEntry.class);
-            Root<AuditEntry> entry = delete.from(AuditEntry.class);
-            delete.where(is.or(is.lt(entry.get("changedAt"), before), is.le(entry.get("id"), counter.last() - maxEntries)));
-            entities.createQuery(delete).executeUpdate();
+            Rows.delete(AuditEntry.class, entities,
+                    (is, entry) -> is.or(is.lt(entry.get("changedAt"), before), is.le(entry.get("id"), counter.last() - maxEntries)));
         }
     }
 }

@@ -88,7 +88,7 @@ public final class EventLoops implements AutoCloseable {
 
     /** The number of data loops of all directories. Those of consumers do not count, because producers cannot use their idle time. */
     public synchronized int dataLoopCount() {
-        return data.stream().mapToInt(loops -> loops.workers.length * (loops.sockets == null ? 1 : 2)).sum();
+        return (int) data.stream().flatMap(loops -> loops.groups().filter(group -> group != loops.fetchers)).flatMap(DataLoops::loops).count();
     }
 
     /** An executor that never blocks on a disk. */

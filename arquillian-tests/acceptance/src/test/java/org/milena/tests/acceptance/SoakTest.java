@@ -18,6 +18,8 @@ import org.milena.testing.Seeds;
 import org.milena.tests.acceptance.Footprint.Resource;
 import org.milena.tests.acceptance.cluster.Cluster;
 import org.milena.tests.acceptance.cluster.Server;
+import org.milena.tests.acceptance.steps.SqlStep;
+import org.milena.tests.acceptance.steps.Step;
 
 /**
  * The {@link Scenario} with recovery points, and with a random fault every two minutes for an hour before its kill. The first server is never
@@ -31,12 +33,20 @@ class SoakTest extends Scenario {
 
     private final Random random = Seeds.random();
     private final List<Map<Resource, Long>> footprints = new ArrayList<>();
+    private SqlStep sql;
 
     @Override
     Cluster createCluster() throws IOException {
         // The serial collector would leave garbage in three of four full collections, which counts as live.
         return new Cluster().withRecoveryPoints().withClassArchive().withJavaOption("-XX:+AlwaysPreTouch")
                 .withJavaOption("-XX:MarkSweepAlwaysCompactCount=1");
+    }
+
+    @Override
+    List<Step> createSteps() {
+        List<Step> steps = super.createSteps();
+        sql = steps.stream().filter(SqlStep.class::isInstance).map(SqlStep.class::cast).findAny().orElseThrow();
+        return steps;
     }
 
     @Test
@@ -54,6 +64,9 @@ class SoakTest extends Scenario {
             Server server = servers.get(random.nextInt(fault.endsServer() ? 1 : 0, servers.size()));
             Instant next = Instant.now().plus(INTERVAL);
             survive(fault + " with " + server, () -> fault.inject(cluster(), server));
+            if (round == 0 || sql.victim().orElseThrow() != servers.get(0)) { // The measured server keeps its roles, whose threads are no leak.
+                survive("handover to the first server", () -> Fault.STOP_SERVER.inject(cluster(), servers.get(1)));
+            }
             while (Instant.now().isBefore(next)) {
                 keepUp();
             }

@@ -5,10 +5,11 @@ checksum() {
     cksum | cut -d ' ' -f 1
 }
 
-# Sets archive_name. An archive fits only one Java build, and one release at one path.
+# Sets archive_name. An archive fits only one Java build, and one release at one path. The JVM also compares the time of its class path.
 # The file's name continues with its checksum, because the JVM would execute damaged classes.
 name_class_archive() {
-    archive_name=classes-$({ echo "$home"; cat "$home/VERSION"; "$java" -fullversion 2>&1 | grep 'full version'; } | checksum)
+    modified=$(date -r "$JBOSS_HOME/jboss-modules.jar" +%s 2> /dev/null) || true
+    archive_name=classes-$({ echo "$home $modified"; cat "$home/VERSION"; "$java" -fullversion 2>&1 | grep 'full version'; } | checksum)
 }
 
 # Sets sharing to the option that uses an archive, or to nothing. Without an archive, it asks for one by creating the directory recording.

@@ -46,6 +46,7 @@ choose_trimming() {
 
 # Replaces the calling subshell with the server's JVM. JAVA_OPTS and the arguments override the options before them.
 #
+# cds=off                Java 25 logs errors for an archive that it does use, if there is an --add-opens. It still warns of one that it does not use
 # logging.configuration  applies until standalone.xml is read. The base's copy has absolute paths, which are wrong after a move
 # inetaddr.ttl           a broker that restarts may get a new address
 # expressions.enabled    takes values literally: a password may contain $$ or ${
@@ -60,7 +61,7 @@ exec_wildfly() {
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
     cd "$base" || exit
     # shellcheck disable=SC2086 # lists of options
-    exec $detach "$java" $modular $collector $compact_headers "@$home/lib/jvm.options" $trimming ${sharing:+"$sharing"} \
+    exec $detach "$java" $modular $collector $compact_headers "@$home/lib/jvm.options" $trimming ${sharing:+"$sharing" -Xlog:cds=off} \
         -XX:+ExitOnOutOfMemoryError -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile="$home/lib/compiler-directives.json" \
         -Djava.awt.headless=true -Djava.net.preferIPv4Stack=$only_ipv4 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1 \
         '-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000' \

@@ -35,7 +35,8 @@ check_stop() {
     if [ -e "$base/deployments/milena.ear.failed" ] || [ -e "$base/deployments/milena.ear.undeployed" ]; then
         return
     elif [ ! -s "$server/tmp/console-url" ]; then
-        [ "$stop_mode" = warn ] || fail "This broker cannot tell whether it can be stopped, because it is starting or runs an earlier release."
+        [ "$stop_mode" = warn ] ||
+            fail "This broker cannot tell whether it can be stopped, because it is starting or runs an earlier release. Stop it without --wait."
         return
     fi
     set -- "$(cat "$server/tmp/console-url")" "$accepted" "$stop_mode" "$pid"

@@ -46,7 +46,7 @@ choose_trimming() {
 
 # Replaces the calling subshell with the server's JVM. JAVA_OPTS and the arguments override the options before them.
 #
-# cds=off                Java 25 logs errors for an archive that it does use, if there is an --add-opens. It still warns of one that it does not use
+# cds=off                Java 25 logs errors for an archive that it does use, if there is an --add-opens
 # logging.configuration  applies until standalone.xml is read. The base's copy has absolute paths, which are wrong after a move
 # inetaddr.ttl           a broker that restarts may get a new address
 # expressions.enabled    takes values literally: a password may contain $$ or ${

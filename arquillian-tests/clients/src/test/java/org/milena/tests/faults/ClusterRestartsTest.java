@@ -60,6 +60,7 @@ class ClusterRestartsTest {
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "restarts-" + System.currentTimeMillis()); // unique to this run
         nodes = new Nodes(dir, NODES);
         try (Admin admin = admin(nodes.bootstrap())) {
+            SegmentCaches.keepInUse(admin);
             Cluster.get(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
                     .configs(Map.of("min.insync.replicas", "2")))).all());
         }

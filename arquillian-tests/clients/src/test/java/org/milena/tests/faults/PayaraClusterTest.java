@@ -32,6 +32,7 @@ class PayaraClusterTest {
         Path dir = Path.of(System.getProperty("milena.test.target", "target"), "payara-cluster-" + System.currentTimeMillis()); // unique to this run
         try (Nodes nodes = new Nodes(dir, NODES, System.getProperty("milena.test.payara"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+            SegmentCaches.keepInUse(admin);
             Cluster.get(admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) NODES).configs(Map.of("min.insync.replicas", "2")))).all());
             try (Load load = new Load(nodes.bootstrap(), "t", PARTITIONS, 3, 200)) {
                 load.awaitProgress();

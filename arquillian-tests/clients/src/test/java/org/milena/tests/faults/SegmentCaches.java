@@ -38,13 +38,19 @@ final class SegmentCaches implements AutoCloseable {
         this.admin = admin;
         this.nodes = nodes;
         this.random = new Random(seed);
-        // Without "always", reads would bypass the segment cache while the page cache is warm.
-        ConfigEntry clusterDefault = mode == Mode.OFF ? new ConfigEntry(CACHE_BYTES_CONFIG, "0")
-                : new ConfigEntry("milena.segment.cache.always", "true");
-        alter("", clusterDefault, new AlterConfigsOptions());
+        if (mode == Mode.OFF) {
+            alter(admin, "", new ConfigEntry(CACHE_BYTES_CONFIG, "0"), new AlterConfigsOptions());
+        } else {
+            keepInUse(admin);
+        }
         if (mode == Mode.WIPED) {
             wiper.execute(this::wipe);
         }
+    }
+
+    /** While the page cache is warm, a broker would not use its segment cache, and would not start Infinispan. */
+    static void keepInUse(Admin admin) throws ExecutionException, InterruptedException {
+        alter(admin, "", new ConfigEntry("milena.segment.cache.always", "true"), new AlterConfigsOptions());
     }
 
     private void wipe() {
@@ -63,10 +69,11 @@ final class SegmentCaches implements AutoCloseable {
     }
 
     private void setCacheBytes(String node, String bytes) throws ExecutionException, InterruptedException {
-        alter(node, new ConfigEntry(CACHE_BYTES_CONFIG, bytes), new AlterConfigsOptions().timeoutMs(ALTER_TIMEOUT_MS));
+        alter(admin, node, new ConfigEntry(CACHE_BYTES_CONFIG, bytes), new AlterConfigsOptions().timeoutMs(ALTER_TIMEOUT_MS));
     }
 
-    private void alter(String node, ConfigEntry entry, AlterConfigsOptions options) throws ExecutionException, InterruptedException {
+    private static void alter(Admin admin, String node, ConfigEntry entry, AlterConfigsOptions options)
+            throws ExecutionException, InterruptedException {
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, node),
                 List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))), options).all().get();
     }

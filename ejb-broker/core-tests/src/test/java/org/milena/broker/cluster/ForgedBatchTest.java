@@ -9,6 +9,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.milena.broker.log.LogIntegrity;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.RemoteTier;
@@ -116,28 +118,45 @@ class ForgedBatchTest {
     }
 
     /** Broker 1 leads with a batch that it has not compared since its crash. Broker 2 has the batch only in the bucket, which is down. */
-    private void leadWithoutAReadableCopy() {
+    private void leadWithoutAReadableCopy(SimBucket.Outcome outage, Runnable duringCrash) {
         topic = SimTieredTopic.on(3, Map.of("min.insync.replicas", "1"));
         topic.awaitServing();
         topic.cluster().node(3).kill();
         topic.advance(60_000);
-        topic.write("value");
+        timestamp = topic.cluster().world.millis();
+        topic.write(new SimpleRecord(timestamp, Utils.utf8("key"), Utils.utf8("value")));
         topic.cluster().node(1).kill();
+        duringCrash.run();
         topic.awaitLeader(2);
         topic.awaitEmptyDisks();
-        topic.bucket().when(call -> true, SimBucket.Outcome.FAILS);
+        topic.bucket().when(call -> true, outage);
         topic.cluster().node(1).start();
         topic.advance(60_000);
         topic.cluster().node(2).kill();
         topic.awaitLeader(1);
+        topic.advance(5_000);
         topic.cluster().node(2).start();
-        topic.advance(60_000);
-        assertThat(topic.leaderNode().replicas.led("t", 0).followersAt(0)).containsExactly(2);
+        topic.await("the return to the ISR", () -> topic.leaderNode().replicas.led("t", 0).followersAt(0).equals(List.of(2)));
+        topic.advance(2_000);
     }
 
     @Test
-    void aFollowerThatCatchesUpDoesNotWaitForReplicasThatCannotRead() {
-        leadWithoutAReadableCopy();
+    void aFollowerThatCatchesUpWaitsForAReplicaThatSoonCanReadAgain() {
+        leadWithoutAReadableCopy(SimBucket.Outcome.FAILS, this::forge);
+        topic.cluster().node(3).start();
+        topic.advance(20_000);
+        assertThat(topic.log(3).logEndOffset()).isZero();
+
+        topic.bucket().recover();
+        topic.await("the copy", () -> topic.log(3).logEndOffset() == 1);
+        topic.advance(60_000);
+        assertArchivedAsWritten();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILS", "HELD", "DAMAGED"})
+    void aFollowerThatCatchesUpDoesNotWaitForReplicasThatCannotRead(SimBucket.Outcome outage) {
+        leadWithoutAReadableCopy(outage, () -> { });
         assertThat(LogIntegrity.of(topic.log(1)).orElseThrow().uncomparedFrom()).isZero();
         topic.cluster().node(3).start();
         topic.await("the copy", () -> topic.log(3).logEndOffset() == 1);

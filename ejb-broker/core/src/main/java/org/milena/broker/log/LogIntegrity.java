@@ -138,7 +138,7 @@ public final class LogIntegrity {
         isOnlyInSync = value;
     }
 
-    /** Whether no other in-sync replica can read the batches at {@link #uncomparedFrom}. */
+    /** Whether no other in-sync replica has been able to read the batches at {@link #uncomparedFrom} for some time. */
     public void setOnlyReadable(boolean value) {
         isOnlyReadable = value;
     }

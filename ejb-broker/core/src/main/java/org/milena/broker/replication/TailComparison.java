@@ -6,12 +6,18 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -42,8 +48,11 @@ public final class TailComparison {
     /** A follower serves only consumers that have a rack. */
     private static final String RACK = "milena-tail-comparison";
 
-    /** What other replicas say of the next batches. These are unreadable if they are damaged, or only in a bucket that fails. */
-    private enum Verdict { CONFIRMED, CONTRADICTED, UNREADABLE, NONE_YET }
+    /** How long the others are asked in vain before they count as unable to read the batches. Their copy may be damaged, or in a lost bucket. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** What another replica says of the next batches. */
+    private enum Verdict { CONFIRMED, CONTRADICTED, NONE_YET }
 
     private final ReplicaManager replicas;
     private final InterBrokerSender peers;
@@ -51,6 +60,8 @@ public final class TailComparison {
     private final Executor thread;
     /** The logs that this round has not finished with. */
     private final Queue<PartitionLog> round = new ArrayDeque<>();
+    /** The time of the first request for a log's next batches, as long as no replica confirms them. */
+    private final Map<PartitionLog, Long> askedSince = new HashMap<>();
 
     public TailComparison(ReplicaManager replicas, InterBrokerSender peers, LogDirectory directory, Executor thread) {
         this.replicas = replicas;
@@ -62,6 +73,7 @@ public final class TailComparison {
     public void step() {
         if (round.isEmpty()) {
             round.addAll(directory.damage().uncompared());
+            askedSince.keySet().retainAll(new HashSet<>(round));
             proceed();
         }
     }
@@ -88,7 +100,7 @@ public final class TailComparison {
         PartitionImage state = state(log);
         integrity.setOnlyInSync(state != null && state.isr().equals(List.of(replicas.broker())));
         if (state == null || !integrity.isSound() || !state.isr().contains(replicas.broker())) {
-            return CompletableFuture.completedFuture(Verdict.NONE_YET);
+            return askNobody(log);
         }
         integrity.setComparedBelow(state.replicas().size() == 1 ? LogIntegrity.ALL_COMPARED
                 : Math.max(integrity.uncomparedFrom(), Math.max(log.logStartOffset(), log.localStartOffset())));
@@ -96,18 +108,35 @@ public final class TailComparison {
         List<Integer> others = led != null ? followersWithNextBatch(led, integrity) : state.isr().stream()
                 .filter(broker -> broker != replicas.broker()).sorted(Comparator.comparing(broker -> broker != state.leader())).toList();
         if (others.isEmpty() || integrity.uncomparedFrom() >= log.highWatermark()) {
-            return CompletableFuture.completedFuture(Verdict.NONE_YET);
+            return askNobody(log);
         }
         long offset = integrity.uncomparedFrom();
-        return ask(log, state.leaderEpoch(), others, Verdict.UNREADABLE).thenApply(verdict -> {
-            if (verdict != Verdict.NONE_YET) {
-                integrity.setOnlyReadable(verdict == Verdict.UNREADABLE);
+        long now = replicas.clock().nanoTime();
+        boolean isOverdue = now - askedSince.computeIfAbsent(log, first -> now) >= PATIENCE_NANOS;
+        return ask(log, state.leaderEpoch(), others, EnumSet.noneOf(Verdict.class)).thenApply(verdicts -> {
+            if (verdicts.contains(Verdict.CONFIRMED)) {
+                restorePatience(log);
+                return Verdict.CONFIRMED;
             }
-            if (verdict == Verdict.CONTRADICTED && integrity.isSound()) {
-                integrity.suspect("brokers " + others + " have other batches from offset " + offset + " on than it has had since a crash");
+            if (verdicts.contains(Verdict.CONTRADICTED) && (isOverdue || !verdicts.contains(Verdict.NONE_YET))) {
+                if (integrity.isSound()) {
+                    integrity.suspect("brokers " + others + " have other batches from offset " + offset + " on than it has had since a crash");
+                }
+                return Verdict.CONTRADICTED;
             }
-            return verdict;
+            integrity.setOnlyReadable(isOverdue);
+            return Verdict.NONE_YET;
         });
+    }
+
+    private CompletableFuture<Verdict> askNobody(PartitionLog log) {
+        restorePatience(log);
+        return CompletableFuture.completedFuture(Verdict.NONE_YET);
+    }
+
+    private void restorePatience(PartitionLog log) {
+        askedSince.remove(log);
+        LogIntegrity.of(log).orElseThrow().setOnlyReadable(false);
     }
 
     /** Skips what all followers have deleted, because a crash can undo a leader's DeleteRecords. */
@@ -135,24 +164,21 @@ public final class TailComparison {
         return topic == null || index >= topic.partitions().size() ? null : topic.partitions().get(index);
     }
 
-    /** Asks one broker after the other, as long as they contradict the log or cannot read the batches. */
-    private CompletableFuture<Verdict> ask(PartitionLog log, int leaderEpoch, List<Integer> brokers, Verdict soFar) {
-        if (brokers.isEmpty()) {
-            return CompletableFuture.completedFuture(soFar);
+    /** Asks one broker after the other, until one confirms the log. */
+    private CompletableFuture<Set<Verdict>> ask(PartitionLog log, int leaderEpoch, List<Integer> brokers, Set<Verdict> verdicts) {
+        if (brokers.isEmpty() || verdicts.contains(Verdict.CONFIRMED)) {
+            return CompletableFuture.completedFuture(verdicts);
         }
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         long offset = integrity.uncomparedFrom();
-        return peers.send(brokers.get(0), ApiKeys.FETCH, ReplicaFetcher.VERSION, request(log, leaderEpoch, offset)).thenComposeAsync(response -> {
+        return peers.send(brokers.get(0), ApiKeys.FETCH, ReplicaFetcher.VERSION, request(log, leaderEpoch, offset)).handleAsync((response, error) -> {
             PartitionImage state = state(log);
-            boolean isCurrent = state != null && state.leaderEpoch() == leaderEpoch && integrity.uncomparedFrom() == offset;
-            Verdict verdict = isCurrent ? compare(log, ((FetchResponseData) response).responses().get(0).partitions().get(0)) : Verdict.NONE_YET;
-            List<Integer> rest = brokers.subList(1, brokers.size());
-            return switch (verdict) {
-                case CONTRADICTED -> ask(log, leaderEpoch, rest, verdict);
-                case UNREADABLE -> ask(log, leaderEpoch, rest, soFar);
-                case CONFIRMED, NONE_YET -> CompletableFuture.completedFuture(verdict);
-            };
-        }, thread);
+            boolean isCurrent = error == null && state != null && state.leaderEpoch() == leaderEpoch && integrity.uncomparedFrom() == offset;
+            return isCurrent ? compare(log, ((FetchResponseData) response).responses().get(0).partitions().get(0)) : Verdict.NONE_YET;
+        }, thread).thenCompose(verdict -> {
+            verdicts.add(verdict);
+            return ask(log, leaderEpoch, brokers.subList(1, brokers.size()), verdicts);
+        });
     }
 
     private static FetchRequestData request(PartitionLog log, int leaderEpoch, long offset) {
@@ -165,9 +191,6 @@ public final class TailComparison {
     private static Verdict compare(PartitionLog log, PartitionData data) {
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         long offset = integrity.uncomparedFrom();
-        if (data.errorCode() == Errors.KAFKA_STORAGE_ERROR.code() || data.errorCode() == Errors.CORRUPT_MESSAGE.code()) {
-            return Verdict.UNREADABLE;
-        }
         if (data.errorCode() != Errors.NONE.code() || !(data.records() instanceof MemoryRecords fetched)) {
             return Verdict.NONE_YET;
         }

@@ -30,13 +30,27 @@ terminate() {
     is_running || rm -f "$base/milena.pid"
 }
 
-# Warns of what a stop would interrupt, or waits until it would not. A server whose broker has failed serves nothing.
+serves_nothing() {
+    ! is_running || [ -e "$base/deployments/milena.ear.failed" ] || [ -e "$base/deployments/milena.ear.undeployed" ]
+}
+
+# A broker that is starting may already be in an ISR, but cannot be asked yet.
+await_start() {
+    if [ -s "$server/tmp/console-url" ] || serves_nothing || has_booted; then
+        return
+    fi
+    echo "Waiting until the broker has started."
+    until serves_nothing || has_booted; do sleep 1; done
+    note_console_url
+}
+
+# Warns of what a stop would interrupt, or waits until it would not.
 check_stop() {
-    if [ -e "$base/deployments/milena.ear.failed" ] || [ -e "$base/deployments/milena.ear.undeployed" ]; then
+    [ "$stop_mode" = warn ] || await_start
+    if serves_nothing; then
         return
     elif [ ! -s "$server/tmp/console-url" ]; then
-        [ "$stop_mode" = warn ] ||
-            fail "This broker cannot tell whether it can be stopped, because it is starting or runs an earlier release. Stop it without --wait."
+        [ "$stop_mode" = warn ] || fail "This broker runs an earlier release, and cannot tell whether it can be stopped. Stop it without --wait."
         return
     fi
     set -- "$(cat "$server/tmp/console-url")" "$accepted" "$stop_mode" "$pid"

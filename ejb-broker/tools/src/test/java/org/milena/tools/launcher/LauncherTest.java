@@ -146,6 +146,21 @@ class LauncherTest {
     }
 
     @Test
+    void aStopThatWaitsAsksAStartingServerOnceItHasStarted() throws IOException {
+        environment.putAll(Map.of("LISTENS", "0.0.0.0:8443", "STOP_CHECK", "1", "PROGRESS", "changing"));
+        try (ExternalProcess start = launch("start")) {
+            start.await("a report", Wait.TIMEOUT, lines -> lines.toString().contains("Loaded"));
+            try (ExternalProcess stop = launch("stop", "--wait")) {
+                stop.await("the notice", Wait.TIMEOUT, lines -> lines.contains("Waiting until the broker has started."));
+                write(base.resolve("recovered"), "");
+                assertThat(stop.awaitExit(Wait.TIMEOUT)).isOne();
+                assertThat(stop.err().toString()).contains("StopCheckCommand https://0.0.0.0:8443/milena/");
+            }
+            start.awaitSuccess(Wait.TIMEOUT);
+        }
+    }
+
+    @Test
     void runTakesVariablesLiterallyAndEndsOnSigterm() throws IOException {
         write(base.resolve("server.env"), "SECRET=old\nSECRET=$(id) 'a\\b=\r\nMILENA_PORT_OFFSET=1\nJAVA_OPTS=-Xmx2g -Xshare:auto *");
         environment.putAll(Map.of("MILENA_PORT_OFFSET", "100", "JAVA_OPTS", ""));

@@ -17,7 +17,7 @@ choose_class_archive() {
     sharing='' recording=$server/tmp/recording
     rm -rf "$recording" 2> /dev/null || true
     case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
-        *-Xshare:* | *-XX:SharedArchiveFile=* | *-XX:ArchiveClassesAtExit=* | *-XX:AOT*) return ;;
+        *-Xshare:* | *-XX:SharedArchiveFile=* | *-XX:ArchiveClassesAtExit=* | *-XX:AOT* | *-XX:+UseZGC*) return ;;
     esac
     name_class_archive
     for archive in "$home/lib/$archive_name"-*.jsa "$server/tmp/$archive_name"-*.jsa; do

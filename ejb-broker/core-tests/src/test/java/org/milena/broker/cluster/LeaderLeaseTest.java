@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -18,12 +20,20 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.CoordinatorPartitions;
@@ -82,6 +92,42 @@ class LeaderLeaseTest {
         CompletableFuture<ApiMessage> response = initialLeader.sendRequest(request);
         cluster.world.advance(10);
         return Errors.forCode(((FetchResponseData) response.join()).responses().get(0).partitions().get(0).errorCode());
+    }
+
+    private CompletableFuture<Errors> listOffsets(long timestamp) {
+        ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(-1).setTopics(List.of(
+                new ListOffsetsTopic().setName("orders").setPartitions(List.of(new ListOffsetsPartition().setTimestamp(timestamp)))));
+        CompletableFuture<ApiMessage> response = initialLeader.sendRequest(request);
+        cluster.world.advance(200);
+        return response.thenApply(data -> Errors.forCode(((ListOffsetsResponseData) data).topics().get(0).partitions().get(0).errorCode()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {ListOffsetsRequest.LATEST_TIMESTAMP, ListOffsetsRequest.MAX_TIMESTAMP, Long.MAX_VALUE})
+    void aLeaderThatWasReplacedDuringAPauseDoesNotTellItsLogEnd(long timestamp) {
+        initialLeader.hang();
+        cluster.world.advance(3 * Membership.MIN_SESSION_TIMEOUT_MS);
+        assertThat(append(cluster.node(state(follower()).leader()), -1)).isCompleted();
+
+        initialLeader.setStoreUnreachable(true); // It has not read the new metadata yet.
+        initialLeader.resume();
+
+        assertThat(listOffsets(timestamp)).isCompletedWithValue(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, NOT_LEADER_OR_FOLLOWER", "2, NONE"})
+    void withoutTheDatabaseTheLogEndIsToldWhileTheSilentReplicasAreTooFewToCommit(String minIsr, Errors withOneFollower) {
+        new SimAdmin(cluster).set(ConfigResource.Type.TOPIC, "orders", Map.of("min.insync.replicas", minIsr));
+        cluster.nodes.forEach(node -> node.setStoreUnreachable(true));
+        cluster.world.advance(60_000);
+        assertThat(listOffsets(ListOffsetsRequest.LATEST_TIMESTAMP)).isCompletedWithValue(Errors.NONE);
+
+        follower().hang();
+        CompletableFuture<Errors> answer = listOffsets(ListOffsetsRequest.LATEST_TIMESTAMP);
+        cluster.world.advance(2_000);
+
+        assertThat(answer).isCompletedWithValue(withOneFollower);
     }
 
     @Test

@@ -3,8 +3,10 @@ package org.milena.broker.replication;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.errors.ApiException;
@@ -81,6 +83,23 @@ final class IsrCommit implements CommitProtocol {
     /** Whether this broker's metadata may be stale while another replica can be elected. */
     boolean mayHaveBeenReplaced() {
         return !context.lease().isFresh() && commits.hasElectableFollowers();
+    }
+
+    /** See {@link Partition#confirmLeadership}. A request to flush nothing succeeds exactly if the follower is in this leader epoch. */
+    CompletableFuture<Void> askFollowersToConfirm() {
+        Set<Integer> asked = commits.electableFollowers();
+        int needed = Math.min(asked.size(), commits.followersThatRuleOutASuccessor());
+        AtomicInteger missing = new AtomicInteger(needed);
+        AtomicInteger dispensable = new AtomicInteger(asked.size() - needed);
+        CompletableFuture<Void> confirmed = needed == 0 ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+        asked.forEach(broker -> flushFollower(broker, 0).whenComplete((done, error) -> {
+            if (error == null && missing.decrementAndGet() == 0) {
+                confirmed.complete(null);
+            } else if (error != null && dispensable.decrementAndGet() < 0) {
+                confirmed.completeExceptionally(partition.leaseLost());
+            }
+        }));
+        return confirmed;
     }
 
     @Override

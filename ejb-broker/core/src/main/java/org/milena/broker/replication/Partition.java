@@ -431,6 +431,14 @@ public final class Partition implements ReadableReplica {
         }
     }
 
+    /**
+     * Completes if no other leader had committed anything before this call, and otherwise fails with {@link NotLeaderOrFollowerException}. Without
+     * the database, it asks the followers: their fetches prove nothing, because they may have waited while this broker was paused.
+     */
+    public CompletableFuture<Void> confirmLeadership() {
+        return protocol instanceof IsrCommit isr && isr.mayHaveBeenReplaced() ? isr.askFollowersToConfirm() : CompletableFuture.completedFuture(null);
+    }
+
     NotLeaderOrFollowerException leaseLost() {
         return new NotLeaderOrFollowerException("This broker may no longer be the leader of " + topicPartition + " (epoch " + leaderEpoch
                 + "): it reaches neither its followers nor the metadata database");

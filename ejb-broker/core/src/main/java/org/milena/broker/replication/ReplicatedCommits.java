@@ -205,6 +205,15 @@ final class ReplicatedCommits {
         return !replicas.electableFollowers().isEmpty();
     }
 
+    synchronized Set<Integer> electableFollowers() {
+        return replicas.electableFollowers();
+    }
+
+    /** How many of the electable followers must still follow this leader, so that no successor can exist or have enough replicas to commit. */
+    synchronized int followersThatRuleOutASuccessor() {
+        return Math.min(replicas.electableFollowers().size(), Math.max(1, replicas.state().replicas().size() - effectiveMinIsr()));
+    }
+
     /** See {@link InSyncReplicas#claimFollowersToFlush}. */
     synchronized List<Follower> claimFollowersToFlush() {
         return endReason != null ? List.of() : replicas.claimFollowersToFlush(highWatermark);

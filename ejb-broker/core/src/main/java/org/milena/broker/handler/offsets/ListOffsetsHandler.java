@@ -47,6 +47,8 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
 
     private static final short FIRST_WITH_EPOCH = 4;
     private static final short KNOWS_NOT_AVAILABLE = 5;
+    /** A follower that hangs must not hold up the request's other partitions for long. */
+    private static final long CONFIRMATION_TIMEOUT_MS = 2_000;
     private static final Logger LOG = System.getLogger(ListOffsetsHandler.class.getName());
 
     private static final long LATEST = -1;
@@ -117,11 +119,11 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 if (!duplicates.contains(tp)) {
                     answers.partitions().add(answer);
                     pending.incrementAndGet();
-                    lookUp(context.apiVersion(), topic.name(), wanted, request.isolationLevel() == 1, downloads).whenComplete((found, error) -> {
+                    lookUp(context, topic.name(), wanted, request.isolationLevel() == 1, downloads).whenComplete((found, error) -> {
                         if (error == null) {
                             answer.setTimestamp(found.timestamp()).setOffset(found.offset()).setLeaderEpoch(found.leaderEpoch());
                         } else {
-                            answer.setErrorCode(code(context.apiVersion(), tp, wanted.timestamp(), error));
+                            answer.setErrorCode(code(context.apiVersion(), tp, wanted.timestamp(), Errors.maybeUnwrapException(error)));
                         }
                         done.run();
                     });
@@ -150,10 +152,10 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
         return twice;
     }
 
-    private CompletableFuture<TimestampedOffset> lookUp(short version, String topic, ListOffsetsPartition wanted, boolean readCommitted,
+    private CompletableFuture<TimestampedOffset> lookUp(RequestContext context, String topic, ListOffsetsPartition wanted, boolean readCommitted,
                                                         DownloadWait downloads) {
         long timestamp = wanted.timestamp();
-        if (timestamp < 0 && version < FIRST_WITH.getOrDefault(timestamp, Short.MAX_VALUE)) {
+        if (timestamp < 0 && context.apiVersion() < FIRST_WITH.getOrDefault(timestamp, Short.MAX_VALUE)) {
             return CompletableFuture.failedFuture(Errors.UNSUPPORTED_VERSION.exception());
         }
         try {
@@ -161,7 +163,8 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
             partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
             if (timestamp == LATEST) {
                 ensureKnown(partition);
-                return CompletableFuture.completedFuture(new TimestampedOffset(-1, end(partition, readCommitted), partition.leaderEpoch()));
+                TimestampedOffset end = new TimestampedOffset(-1, end(partition, readCommitted), partition.leaderEpoch());
+                return confirmLeadership(context, partition).thenApply(done -> end);
             }
             if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
                 PartitionLog log = partition.log();
@@ -170,10 +173,20 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
             if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
                 return downloads.run(() -> tieredOffset(partition, timestamp, readCommitted), Runnable::run);
             }
-            return downloads.run(() -> search(partition, timestamp, readCommitted), partition::execute);
+            return downloads.run(() -> search(partition, timestamp, readCommitted), partition::execute)
+                    .thenCombine(confirmLeadership(context, partition), (found, done) -> found);
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** A leader that has been replaced would hide records that its successor has acknowledged from a client that reads up to the end. */
+    private static CompletableFuture<Void> confirmLeadership(RequestContext context, Partition partition) {
+        CompletableFuture<Void> confirmed = partition.confirmLeadership();
+        if (!confirmed.isDone()) {
+            context.schedule(CONFIRMATION_TIMEOUT_MS, () -> confirmed.completeExceptionally(Errors.NOT_LEADER_OR_FOLLOWER.exception()));
+        }
+        return confirmed;
     }
 
     private static long end(Partition partition, boolean readCommitted) {

@@ -43,7 +43,6 @@ import org.milena.broker.network.WireClient;
 import org.milena.broker.testing.EmbeddedBroker;
 import org.milena.broker.testing.Logged;
 import org.milena.broker.testing.TokenIssuer;
-import org.milena.broker.testing.UnsyncedDisk;
 import org.milena.testing.CertificateAuthority;
 import org.milena.testing.Ports;
 import org.milena.testing.SecondTier;
@@ -81,7 +80,7 @@ class GroupAclsTest {
         slapd.setGroup("payments", ada, slapd.setGroup("team", leaver, slapd.addUser("early"), slapd.addUser("late"), slapd.addUser("certified")));
         slapd.setGroup("contractors", slapd.addUser("carl"));
         Map<String, String> config = sharedConfig();
-        brokers = new Brokers(dir, id -> withListeners(config), new UnsyncedDisk());
+        brokers = Brokers.withSharedUsers(dir, id -> withListeners(config));
         List<Acl> acls = List.of(Acl.allow("Group:payments", Acl.Operation.ALL, Acl.ResourceType.TOPIC, Acl.PatternType.PREFIXED, "pay"),
                 Acl.allow("User:ANONYMOUS", Acl.Operation.ALL, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "*"),
                 Acl.allow("User:*", Acl.Operation.DESCRIBE, Acl.ResourceType.TOPIC, Acl.PatternType.LITERAL, "public"),

@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.milena.broker.access.FaultyAccessStore;
 import org.milena.broker.log.Disk;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 import org.milena.broker.metadata.MetadataImage;
@@ -37,6 +38,8 @@ public final class Brokers implements AutoCloseable {
     private final IntFunction<Map<String, String>> overrides;
     private final Disk disk;
     private final BrokerClock clock;
+    /** Null if each broker has its own users. */
+    private final FaultyAccessStore sharedUsers;
 
     /** Starts brokers 1, 2 and 3 in subdirectories of {@code dir}, and waits until they know each other. */
     public Brokers(Path dir) {
@@ -59,6 +62,16 @@ public final class Brokers implements AutoCloseable {
 
     /** As {@link #Brokers(Path, IntFunction, Disk)}, with a clock that all brokers share. */
     public Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk, BrokerClock clock) {
+        this(dir, overrides, disk, clock, null);
+    }
+
+    /** Starts brokers that accept the same users and service logins. Those of the constructors know only their own. */
+    public static Brokers withSharedUsers(Path dir, IntFunction<Map<String, String>> overrides) {
+        return new Brokers(dir, overrides, new UnsyncedDisk(), BrokerClock.SYSTEM, FaultyAccessStore.withAdministrator("anna"));
+    }
+
+    private Brokers(Path dir, IntFunction<Map<String, String>> overrides, Disk disk, BrokerClock clock, FaultyAccessStore sharedUsers) {
+        this.sharedUsers = sharedUsers;
         this.clock = clock;
         this.disk = disk;
         this.overrides = overrides;
@@ -75,7 +88,9 @@ public final class Brokers implements AutoCloseable {
                 "transaction.state.log.replication.factor", "3", "transaction.state.log.min.isr", "2"));
         config.putAll(overrides.apply(id));
         storeHandles.put(id, store.forAnother());
-        running.put(id, EmbeddedBroker.startMember(dir.resolve("node-" + id), storeHandles.get(id), config, disk, clock));
+        Path data = dir.resolve("node-" + id);
+        running.put(id, sharedUsers == null ? EmbeddedBroker.startMember(data, storeHandles.get(id), config, disk, clock)
+                : EmbeddedBroker.startMemberWithUsers(data, storeHandles.get(id), config, sharedUsers));
     }
 
     /** Simulates an outage of the metadata store: all later calls from the running brokers throw {@code error}. Null ends the outage. */

@@ -86,7 +86,7 @@ public final class LogReader {
             if (replay.state().topicId() != null) {
                 restart(null);
             }
-            return !existsElsewhere(deadline);
+            return !deadline.await(storage.exists());
         }
         if (topic.partitions() != 1) {
             throw Deadline.unavailable("Topic " + SchemaStorage.TOPIC + " has " + topic.partitions() + " partitions, but a registry's topic has one. "
@@ -108,15 +108,6 @@ public final class LogReader {
         replay.reportUnconfirmedConfigs();
         readAtNanos = System.nanoTime();
         return true;
-    }
-
-    /** Without a controller no topic can have been created lately, so this broker's metadata is used. */
-    private boolean existsElsewhere(Deadline deadline) {
-        try {
-            return deadline.await(storage.exists());
-        } catch (OperationException e) {
-            return false;
-        }
     }
 
     private boolean canContinue(Topic topic, long end, Deadline deadline) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -16,6 +17,9 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -49,6 +53,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     private static final Caller REGISTRY = new Caller("schema-registry", Caller.Origin.APPLICATION, null);
     private static final int EXISTS_TIMEOUT_MS = 2_000;
+    private static final short METADATA_VERSION = 12;
 
     private final TopicAdministration topics;
     private final SchemaAppends appends;
@@ -87,12 +92,18 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     @Override
     public CompletionStage<Boolean> exists() {
-        if (topics.controller().isLocalController()) {
-            return CompletableFuture.completedFuture(topics.image().topic(TOPIC) != null);
-        }
-        CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) 1);
-        return run("The controller is not available", () -> createTopic(topic, true, EXISTS_TIMEOUT_MS)
-                .thenApply(result -> result.errorCode() == Errors.TOPIC_ALREADY_EXISTS.code()));
+        int self = config.get().nodeId();
+        return topics.image().brokers().stream().filter(broker -> broker.id() != self).map(broker -> isKnownTo(broker.id()))
+                .reduce(CompletableFuture.completedFuture(false), (some, next) -> some.thenCombine(next, Boolean::logicalOr))
+                .thenApply(isKnown -> isKnown || topic().isPresent());
+    }
+
+    private CompletableFuture<Boolean> isKnownTo(int broker) {
+        MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
+                .setTopics(List.of(new MetadataRequestTopic().setName(TOPIC)));
+        return peers.send(broker, ApiKeys.METADATA, METADATA_VERSION, request)
+                .thenApply(response -> ((MetadataResponseData) response).topics().find(TOPIC).errorCode() == Errors.NONE.code())
+                .orTimeout(EXISTS_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(unreachable -> false);
     }
 
     @Override
@@ -120,7 +131,7 @@ public final class TopicSchemaStorage implements SchemaStorage {
             CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) replicas);
             ownedConfigs().forEach((name, value) -> topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
             topic.configs().add(new CreatableTopicConfig().setName(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).setValue(replicas < 3 ? "1" : "2"));
-            return createTopic(topic, false, ControllerRequests.MAX_WAIT_MS).thenAccept(result -> {
+            return createTopic(topic).thenAccept(result -> {
                 Errors error = Errors.forCode(result.errorCode());
                 if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
                     throw error.exception(result.errorMessage());
@@ -135,12 +146,12 @@ public final class TopicSchemaStorage implements SchemaStorage {
                 TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1", TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
     }
 
-    private CompletableFuture<CreatableTopicResult> createTopic(CreatableTopic topic, boolean validateOnly, int timeoutMs) {
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setValidateOnly(validateOnly).setTimeoutMs(timeoutMs);
+    private CompletableFuture<CreatableTopicResult> createTopic(CreatableTopic topic) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(ControllerRequests.MAX_WAIT_MS);
         request.topics().add(topic);
         ControllerRequests controller = topics.controller();
         CompletableFuture<CreateTopicsResponseData> response = controller.isLocalController() ? topics.createTopics(request)
-                : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request, timeoutMs)
+                : controller.send(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request, request.timeoutMs())
                 .thenApply(CreateTopicsResponseData.class::cast);
         return response.thenApply(results -> results.topics().find(TOPIC));
     }

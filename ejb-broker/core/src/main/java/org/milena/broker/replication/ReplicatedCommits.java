@@ -209,9 +209,9 @@ final class ReplicatedCommits {
         return replicas.electableFollowers();
     }
 
-    /** How many of the electable followers must still follow this leader, so that no successor can exist or have enough replicas to commit. */
+    /** How many of the electable followers rule out a successor that can commit, if they still follow this leader. All of them do too. */
     synchronized int followersThatRuleOutASuccessor() {
-        return Math.min(replicas.electableFollowers().size(), Math.max(1, replicas.state().replicas().size() - effectiveMinIsr()));
+        return Math.max(1, replicas.state().replicas().size() - effectiveMinIsr());
     }
 
     /** See {@link InSyncReplicas#claimFollowersToFlush}. */

@@ -124,6 +124,10 @@ public final class TailComparison {
                 }
                 return Verdict.CONTRADICTED;
             }
+            if (isOverdue && integrity.confirmedEnd() != LogIntegrity.ALL_COMPARED) {
+                LOG.log(Level.WARNING, "Brokers " + others + " cannot read " + log.topicPartition() + " from offset " + offset
+                        + " on. Its batches from before the crash are used without a comparison until one of them can");
+            }
             integrity.setOnlyReadable(isOverdue);
             return Verdict.NONE_YET;
         });
@@ -172,6 +176,9 @@ public final class TailComparison {
         LogIntegrity integrity = LogIntegrity.of(log).orElseThrow();
         long offset = integrity.uncomparedFrom();
         return peers.send(brokers.get(0), ApiKeys.FETCH, ReplicaFetcher.VERSION, request(log, leaderEpoch, offset)).handleAsync((response, error) -> {
+            if (error != null) {
+                LOG.log(Level.DEBUG, "Broker " + brokers.get(0) + " did not send the last batches of " + log.topicPartition(), error);
+            }
             PartitionImage state = state(log);
             boolean isCurrent = error == null && state != null && state.leaderEpoch() == leaderEpoch && integrity.uncomparedFrom() == offset;
             return isCurrent ? compare(log, ((FetchResponseData) response).responses().get(0).partitions().get(0)) : Verdict.NONE_YET;

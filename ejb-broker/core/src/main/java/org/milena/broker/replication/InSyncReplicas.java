@@ -187,13 +187,20 @@ final class InSyncReplicas {
 
     /** The followers that could be elected leader: the members of the maximal ISR, and the eligible leader replicas (KIP-966). */
     Set<Integer> electableFollowers() {
-        Set<Integer> electable = new TreeSet<>(state.isr());
+        Set<Integer> electable = inSyncFollowers();
         electable.addAll(state.eligible());
-        if (pendingIsr != null) {
-            electable.addAll(pendingIsr);
-        }
         electable.remove(self);
         return electable;
+    }
+
+    /** The followers in the maximal ISR. */
+    Set<Integer> inSyncFollowers() {
+        Set<Integer> inSync = new TreeSet<>(state.isr());
+        if (pendingIsr != null) {
+            inSync.addAll(pendingIsr);
+        }
+        inSync.remove(self);
+        return inSync;
     }
 
     /**

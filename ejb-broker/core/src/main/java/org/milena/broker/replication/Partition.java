@@ -52,6 +52,20 @@ public final class Partition implements ReadableReplica {
         }
     }
 
+    /**
+     * Which followers must {@linkplain #confirmLeadership confirm} a leader whose heartbeats are recent. Such a leader can have been replaced only by
+     * a reassignment that has removed its replica, and learns of that within a session timeout.
+     */
+    public enum Witnesses {
+        NONE,
+        /** So many that the others are fewer than {@code min.insync.replicas}. */
+        ENOUGH_IN_SYNC,
+        ALL_IN_SYNC
+    }
+
+    /** How long a request waits for {@link #confirmLeadership}. A follower that hangs must not hold up its other partitions for long. */
+    public static final long CONFIRMATION_TIMEOUT_MS = 2_000;
+
     private final TopicPartition topicPartition;
     private final Uuid topicId;
     private final PartitionLog log;
@@ -433,10 +447,10 @@ public final class Partition implements ReadableReplica {
 
     /**
      * Completes if no other leader had committed anything before this call, and otherwise fails with {@link NotLeaderOrFollowerException}. Without
-     * the database, it asks the followers: their fetches prove nothing, because they may have waited while this broker was paused.
+     * the database, it always asks the followers: their fetches prove nothing, because they may have waited while this broker was paused.
      */
-    public CompletableFuture<Void> confirmLeadership() {
-        return protocol instanceof IsrCommit isr && isr.mayHaveBeenReplaced() ? isr.askFollowersToConfirm() : CompletableFuture.completedFuture(null);
+    public CompletableFuture<Void> confirmLeadership(Witnesses witnesses) {
+        return protocol instanceof IsrCommit isr ? isr.confirmLeadership(witnesses) : CompletableFuture.completedFuture(null);
     }
 
     NotLeaderOrFollowerException leaseLost() {

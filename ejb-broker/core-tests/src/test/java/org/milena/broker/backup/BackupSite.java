@@ -1,14 +1,17 @@
 package org.milena.broker.backup;
 
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -59,14 +62,21 @@ final class BackupSite implements AutoCloseable, RestoreContext.Listener {
                 "transaction.state.log.num.partitions", "1"));
     }
 
-    /** The sizes and times of the files below a directory. */
+    /** The sizes and times of the files below a directory, which may be missing. A running upload may rename its temporary file meanwhile. */
     static Map<Path, String> files(Path root) throws IOException {
         Map<Path, String> files = new TreeMap<>();
-        try (Stream<Path> all = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                files.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.put(file, attributes.size() + " " + attributes.lastModifiedTime());
+                return FileVisitResult.CONTINUE;
             }
-        }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
         return files;
     }
 

@@ -1,8 +1,12 @@
 package org.milena.broker.cluster;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.milena.broker.authorizer.Principal;
@@ -30,6 +34,17 @@ public interface InterBrokerSender {
      */
     default CompletableFuture<ApiMessage> fetch(int broker, short version, FetchRequestData request, CompletionStage<?> recordsReleased) {
         return send(broker, ApiKeys.FETCH, version, request);
+    }
+
+    /**
+     * Asks for a broker's metadata as a client does, in a version that every release has. It creates no topic.
+     *
+     * @param topics null for all
+     */
+    default CompletableFuture<MetadataResponseData> metadata(int broker, List<String> topics) {
+        MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
+                .setTopics(topics == null ? null : topics.stream().map(name -> new MetadataRequestTopic().setName(name)).toList());
+        return send(broker, ApiKeys.METADATA, (short) 12, request).thenApply(MetadataResponseData.class::cast);
     }
 
     /**

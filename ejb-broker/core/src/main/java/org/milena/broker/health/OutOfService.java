@@ -1,21 +1,16 @@
 package org.milena.broker.health;
 
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.milena.broker.cluster.InterBrokerSender;
 
 /** Lets a broker without the metadata database learn from another one that the cluster goes on without it. It asks as a client does. */
 public record OutOfService(int self, InterBrokerSender peers) {
 
-    private static final short METADATA_VERSION = 12;
-
     /** Fails unless the other broker lists this one neither as live nor in the ISR of a partition that has a leader. */
     public CompletableFuture<Void> confirmWith(int other) {
-        MetadataRequestData allTopics = new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
-        return peers.send(other, ApiKeys.METADATA, METADATA_VERSION, allTopics).thenAccept(response -> {
-            if (isInService((MetadataResponseData) response)) {
+        return peers.metadata(other, null).thenAccept(response -> {
+            if (isInService(response)) {
                 throw new IllegalStateException("Broker " + other + " still counts on broker " + self);
             }
         });

@@ -11,15 +11,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -53,7 +51,6 @@ public final class TopicSchemaStorage implements SchemaStorage {
 
     private static final Caller REGISTRY = new Caller("schema-registry", Caller.Origin.APPLICATION, null);
     private static final int EXISTS_TIMEOUT_MS = 2_000;
-    private static final short METADATA_VERSION = 12;
 
     private final TopicAdministration topics;
     private final SchemaAppends appends;
@@ -90,20 +87,35 @@ public final class TopicSchemaStorage implements SchemaStorage {
         return own == null ? config.get().longValue("log.cleaner.delete.retention.ms") : Long.parseLong(own.strip());
     }
 
+    /** Brokers that do not answer are ignored if they are too few to have committed a schema among themselves. */
     @Override
     public CompletionStage<Boolean> exists() {
         int self = config.get().nodeId();
-        return topics.image().brokers().stream().filter(broker -> broker.id() != self).map(broker -> isKnownTo(broker.id()))
-                .reduce(CompletableFuture.completedFuture(false), (some, next) -> some.thenCombine(next, Boolean::logicalOr))
-                .thenApply(isKnown -> isKnown || topic().isPresent());
+        List<CompletableFuture<Boolean>> answers = topics.image().brokers().stream().filter(broker -> broker.id() != self)
+                .map(broker -> isKnownTo(broker.id())).toList();
+        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
+        return run("The other brokers cannot tell whether topic " + TOPIC + " exists", () -> all.handle((done, error) -> {
+            boolean isKnown = topic().isPresent() || answers.stream().anyMatch(answer -> !answer.isCompletedExceptionally() && answer.join());
+            long silent = answers.stream().filter(CompletableFuture::isCompletedExceptionally).count();
+            if (!isKnown && silent > 0 && silent >= minInSync(replicationFactor())) {
+                throw new BrokerNotAvailableException(silent + " of them did not answer", error);
+            }
+            return isKnown;
+        }));
     }
 
     private CompletableFuture<Boolean> isKnownTo(int broker) {
-        MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
-                .setTopics(List.of(new MetadataRequestTopic().setName(TOPIC)));
-        return peers.send(broker, ApiKeys.METADATA, METADATA_VERSION, request)
-                .thenApply(response -> ((MetadataResponseData) response).topics().find(TOPIC).errorCode() == Errors.NONE.code())
-                .orTimeout(EXISTS_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(unreachable -> false);
+        return peers.metadata(broker, List.of(TOPIC)).thenApply(metadata -> metadata.topics().find(TOPIC).errorCode() == Errors.NONE.code())
+                .orTimeout(EXISTS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private int replicationFactor() {
+        return new Placement(topics.image(), topics.registeredBrokers(), broker -> 0)
+                .replicationFactor(config.get(), "offsets.topic.replication.factor");
+    }
+
+    private static int minInSync(int replicationFactor) {
+        return replicationFactor < 3 ? 1 : 2;
     }
 
     @Override
@@ -126,11 +138,11 @@ public final class TopicSchemaStorage implements SchemaStorage {
     public CompletionStage<Void> create() {
         return run("Topic " + TOPIC + " cannot be created", () -> {
             topics.features().require(Feature.SCHEMA_REGISTRY, "Writing to the schema registry");
-            int replicas = new Placement(topics.image(), topics.registeredBrokers(), broker -> 0)
-                    .replicationFactor(config.get(), "offsets.topic.replication.factor");
+            int replicas = replicationFactor();
             CreatableTopic topic = new CreatableTopic().setName(TOPIC).setNumPartitions(1).setReplicationFactor((short) replicas);
             ownedConfigs().forEach((name, value) -> topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
-            topic.configs().add(new CreatableTopicConfig().setName(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).setValue(replicas < 3 ? "1" : "2"));
+            topic.configs().add(new CreatableTopicConfig().setName(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
+                    .setValue(String.valueOf(minInSync(replicas))));
             return createTopic(topic).thenAccept(result -> {
                 Errors error = Errors.forCode(result.errorCode());
                 if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {

@@ -19,7 +19,7 @@ public interface SchemaStorage {
     /** Returns the topic as this broker's metadata has it. */
     Optional<Topic> topic();
 
-    /** Whether any broker that answers knows the topic. This one's metadata may be stale, even if it takes itself for the controller. */
+    /** Whether any broker knows the topic; fails if too few answer. This one's metadata may be stale, even if it takes itself for the controller. */
     CompletionStage<Boolean> exists();
 
     /** Whether no broker of release 0.3 is in the cluster or can join it. That release ignores contexts and drops GUIDs and most configs. */

@@ -54,6 +54,7 @@ import org.milena.broker.platform.Caching;
 import org.milena.broker.registry.SchemaAppends;
 import org.milena.broker.replication.FlushRequests;
 import org.milena.broker.replication.Follower;
+import org.milena.broker.replication.Handovers;
 import org.milena.broker.replication.LeaderContext;
 import org.milena.broker.replication.LeaderLease;
 import org.milena.broker.replication.Partition;
@@ -131,6 +132,7 @@ final class Clustered implements Topology {
         LeaderLease lease = new LeaderLease(context.clock());
         HeartbeatStatus status = new HeartbeatStatus(context.clock(), sessionTimeoutMs);
         followerQuota = ReplicationQuota.ofFollowers(context.config(), image, context.clock());
+        context.metadata().addFollower(new Handovers(nodeId, lease, peers, timer)); // before the follower that assigns the replicas' roles
         replicas = newReplicaManager(logs, lease, timer);
         unwritable = new UnwritablePartitions(replicas, status, this::lastSeenMembers, context.config(), this::ping);
         Executor probes = context.pool("database-probe", 1);
@@ -145,7 +147,7 @@ final class Clustered implements Topology {
                 controllership::reportReplicas);
         membership = new Membership(store, nodeId, topics.incarnation(), sessionTimeoutMs, context.clock(), controllership);
         register(Member.State.STARTING, List.of());
-        heartbeats.set(context.resources().add(new HeartbeatLoop(context, membership, lease, status,
+        heartbeats.set(context.resources().add(new HeartbeatLoop(context, membership, lease, status, controllership::heartbeatApplied,
                 before -> controllership.catchUp().thenRun(() -> health.rejoined(before)))));
         wakeHeartbeats();
     }

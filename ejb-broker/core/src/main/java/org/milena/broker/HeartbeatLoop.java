@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.StaleBrokerEpochException;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.cluster.RolledBackException;
@@ -35,6 +36,7 @@ final class HeartbeatLoop implements AutoCloseable {
     private final Membership membership;
     private final LeaderLease lease;
     private final HeartbeatStatus status;
+    private final Supplier<CompletableFuture<Void>> applied;
     private final Function<MetadataImage, CompletableFuture<Void>> rejoin;
     private final AtomicBoolean wakeUpPending = new AtomicBoolean();
 
@@ -42,14 +44,18 @@ final class HeartbeatLoop implements AutoCloseable {
     private State state = State.CONNECTED;
     private Timer.Task next = () -> { };
 
-    /** @param rejoin brings the metadata up to date after the lease has expired; receives the image from before the heartbeat */
+    /**
+     * @param applied completes when the metadata has what the last heartbeat has found
+     * @param rejoin  brings the metadata up to date after the lease has expired; receives the image from before the heartbeat
+     */
     HeartbeatLoop(BrokerContext context, Membership membership, LeaderLease lease, HeartbeatStatus status,
-                  Function<MetadataImage, CompletableFuture<Void>> rejoin) {
+                  Supplier<CompletableFuture<Void>> applied, Function<MetadataImage, CompletableFuture<Void>> rejoin) {
         this.context = context;
         this.scheduler = context.threads().scheduler("membership");
         this.membership = membership;
         this.lease = lease;
         this.status = status;
+        this.applied = applied;
         this.rejoin = rejoin;
     }
 
@@ -87,7 +93,7 @@ final class HeartbeatLoop implements AutoCloseable {
             MetadataImage before = context.metadata().image();
             membership.heartbeat();
             status.succeeded();
-            lease.renew(sentNanos, () -> rejoin.apply(before));
+            (lease.isFresh() ? applied.get() : rejoin.apply(before)).thenRun(() -> lease.renew(sentNanos));
             if (state == State.DISCONNECTED) {
                 LOG.log(Level.INFO, "The metadata database is reachable again");
             }

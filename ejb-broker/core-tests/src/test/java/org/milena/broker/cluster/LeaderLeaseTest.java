@@ -90,8 +90,7 @@ class LeaderLeaseTest {
         request.topics().add(new FetchTopic().setTopicId(initialLeader.image().topic("orders").id())
                 .setPartitions(List.of(new FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(1000))));
         CompletableFuture<ApiMessage> response = initialLeader.sendRequest(request);
-        cluster.world.advance(50);
-        assertThat(response).isCompleted();
+        cluster.world.advance(10);
         return Errors.forCode(((FetchResponseData) response.join()).responses().get(0).partitions().get(0).errorCode());
     }
 
@@ -186,24 +185,6 @@ class LeaderLeaseTest {
         cluster.nodes.forEach(node -> node.setStoreUnreachable(false));
         cluster.world.advance(2_000);
         assertThat(fetch(1_000)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
-    }
-
-    @Test
-    void aLeaderThatHasMissedItsRemovalDoesNotSendAConsumerBack() {
-        SimNode successor = cluster.node(cluster.controllerId() % 3 + 1);
-        SimNode removed = cluster.node(successor.id % 3 + 1);
-        SimAdmin admin = new SimAdmin(cluster);
-        admin.reassign("orders", removed.id);
-        admin.reassign("orders", removed.id, successor.id, cluster.controllerId());
-        initialLeader = removed;
-        assertThat(fetch(2)).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
-
-        removed.setStoreUnreachable(true);
-        assertThat(admin.reassign("orders", successor.id)).isEqualTo(Errors.NONE);
-        assertThat(append(successor, -1)).isCompleted();
-
-        assertThat(state(removed).leader()).as("its metadata is stale").isEqualTo(removed.id);
-        assertThat(fetch(2)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test

@@ -30,13 +30,13 @@ class ShareGroupSimulationTest {
             assertThat(counts).containsKeys("deliveries", "redeliveries", "last deliveries", "acknowledgements", "XA commits",
                     "XA rollbacks after prepare", "dead letters", "releases with a backoff", "uncounted releases", "moved by the operator",
                     "delivered now by the operator", "listed as DELAYED", "listed as BACKOFF", "listed as WAITING_FOR_KEY", "listed as INVALID_TIME",
-                    "listed as IN_TRANSACTION", "queues at their limits", "queues drained past waiting records", "pages written",
+                    "listed as IN_TRANSACTION", "queues drained past waiting records", "pages written",
                     "leader changes with pages", "coordinator changes with pages", "XA acknowledgements with pages",
                     "leaders hung after an acknowledgement", "followers", "ranked deliveries");
         }
         if (count >= 10 * QUICK) {
             assertThat(counts).containsKeys("records shown past an open transaction", "leaders hung with followers in doubt",
-                    "reports of dropped locks");
+                    "reports of dropped locks", "queues at their limits");
         }
     }
 

@@ -96,6 +96,7 @@ final class SimNode {
     private long startedNanos;
     ReplicaManager replicas;
     TopicAdministration topics;
+    SimExecutor metadataThread;
     /** The next process uses this bucket, and these configs in preference to the cluster's. */
     SimBucket bucket;
     Map<String, String> configOverrides = Map.of();
@@ -166,15 +167,16 @@ final class SimNode {
         threads = new SimThreads(cluster.world);
         threads.clockOffsetMs = () -> clockOffsetMs;
         SimPlatform platform = new SimPlatform(this, cluster, threads);
-        MetadataStore metadata = slowStore.proxyFor(platform.scheduler("metadata"), MetadataStore.class);
+        metadataThread = platform.scheduler("metadata");
+        MetadataStore metadata = slowStore.proxyFor(metadataThread, MetadataStore.class);
         MemberStore members = withClock(slowStore.proxyFor(platform.scheduler("membership"), MemberStore.class));
         broker = new Broker(new BrokerEnvironment(config(), platform, () -> metadata,
                 () -> isStandalone ? Optional.empty() : Optional.of(members), null));
         broker.metadata().addListener((before, after) -> cluster.trace(() -> "broker " + id + " sees controller " + after.controllerId() + ", topics "
                 + after.topicsByName().values().stream().map(topic -> topic.name() + topic.partitions()).toList()));
-        platform.scheduler("metadata").runsInline = isStandalone; // The start of a standalone broker waits for this thread.
+        metadataThread.runsInline = isStandalone; // The start of a standalone broker waits for this thread.
         EmbeddedBroker.startAllStages(broker);
-        platform.scheduler("metadata").runsInline = false;
+        metadataThread.runsInline = false;
         broker.logs().compactWith(LogCleaner.factory(() -> CLEANER, ms -> { }));
         replicas = broker.replicas();
         topics = broker.topics();

@@ -187,20 +187,13 @@ final class InSyncReplicas {
 
     /** The followers that could be elected leader: the members of the maximal ISR, and the eligible leader replicas (KIP-966). */
     Set<Integer> electableFollowers() {
-        Set<Integer> electable = inSyncFollowers();
+        Set<Integer> electable = new TreeSet<>(state.isr());
         electable.addAll(state.eligible());
+        if (pendingIsr != null) {
+            electable.addAll(pendingIsr);
+        }
         electable.remove(self);
         return electable;
-    }
-
-    /** The followers in the maximal ISR. */
-    Set<Integer> inSyncFollowers() {
-        Set<Integer> inSync = new TreeSet<>(state.isr());
-        if (pendingIsr != null) {
-            inSync.addAll(pendingIsr);
-        }
-        inSync.remove(self);
-        return inSync;
     }
 
     /**
@@ -252,7 +245,9 @@ final class InSyncReplicas {
      * follower that is at a stalled high watermark would otherwise join and leave the ISR without end.
      */
     private static boolean isWithinMaxLag(Progress progress, long leaderEnd, long maxLagNanos, long nowNanos) {
-        return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= maxLagNanos;
+        // One that has not fetched in this epoch may be the former leader, and still hold its lease.
+        long limitNanos = progress.lastReportedOffset < 0 ? Math.max(maxLagNanos, LeaderLease.SESSION_NANOS) : maxLagNanos;
+        return progress.endOffset >= leaderEnd || nowNanos - progress.withIdleFetches().caughtUpNanos <= limitNanos;
     }
 
     /** A member of the ISR that {@link #proposeIsr} would remove. */

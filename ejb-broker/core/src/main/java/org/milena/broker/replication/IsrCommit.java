@@ -15,7 +15,6 @@ import org.milena.broker.log.LogAppendInfo;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.Partition.CommitListener;
-import org.milena.broker.replication.Partition.Witnesses;
 
 /**
  * Commits the appends of a partition with followers: a record is committed once every replica in the ISR has it.
@@ -86,21 +85,10 @@ final class IsrCommit implements CommitProtocol {
         return !context.lease().isFresh() && commits.hasElectableFollowers();
     }
 
-    /** See {@link Partition#confirmLeadership}. */
-    CompletableFuture<Void> confirmLeadership(Witnesses witnesses) {
-        if (mayHaveBeenReplaced()) {
-            return askToConfirm(commits.electableFollowers(), commits.followersThatRuleOutASuccessor());
-        }
-        return switch (witnesses) {
-            case NONE -> CompletableFuture.completedFuture(null);
-            case ENOUGH_IN_SYNC -> askToConfirm(commits.inSyncFollowers(), commits.followersThatRuleOutASuccessor());
-            case ALL_IN_SYNC -> askToConfirm(commits.inSyncFollowers(), Integer.MAX_VALUE);
-        };
-    }
-
-    /** A request to flush nothing succeeds exactly if the follower is in this leader epoch. */
-    private CompletableFuture<Void> askToConfirm(Set<Integer> asked, int enough) {
-        int needed = Math.min(asked.size(), enough);
+    /** See {@link Partition#confirmLeadership}. A request to flush nothing succeeds exactly if the follower is in this leader epoch. */
+    CompletableFuture<Void> askFollowersToConfirm() {
+        Set<Integer> asked = commits.electableFollowers();
+        int needed = Math.min(asked.size(), commits.followersThatRuleOutASuccessor());
         AtomicInteger missing = new AtomicInteger(needed);
         AtomicInteger dispensable = new AtomicInteger(asked.size() - needed);
         CompletableFuture<Void> confirmed = needed == 0 ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();

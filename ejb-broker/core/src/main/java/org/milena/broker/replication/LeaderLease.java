@@ -1,8 +1,11 @@
 package org.milena.broker.replication;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
 import org.milena.broker.cluster.Membership;
 import org.milena.broker.time.BrokerClock;
 
@@ -18,14 +21,19 @@ import org.milena.broker.time.BrokerClock;
  * Otherwise the leader is cut off, and records that it accepted would be lost when it rejoins. It refuses writes, so that clients look for the new
  * leader. If none was elected, it resumes as soon as a follower fetches or a heartbeat succeeds.
  *
+ * <p>No successor commits a record while the lease is fresh. An election leaves a live leader in the ISR, where commits wait for it at least that
+ * long, and {@link Handovers} covers reassignments.
+ *
  * <p>Thread-safe.
  */
 public final class LeaderLease {
 
     /** The minimum and not this broker's config, because the broker that elects a successor may have a shorter session timeout. */
-    private static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.MIN_SESSION_TIMEOUT_MS);
+    static final long SESSION_NANOS = TimeUnit.MILLISECONDS.toNanos(Membership.MIN_SESSION_TIMEOUT_MS);
 
     private final BrokerClock clock;
+    /** The number of handovers that each partition waits for. */
+    private final Map<TopicPartition, Integer> suspensions = new ConcurrentHashMap<>();
     private volatile long renewedNanos;
 
     public LeaderLease(BrokerClock clock) {
@@ -34,22 +42,26 @@ public final class LeaderLease {
     }
 
     /**
-     * Renews the lease after a successful heartbeat.
+     * Renews the lease after a successful heartbeat, once this broker's metadata has all that the heartbeat has found.
      *
      * @param sentNanos when the heartbeat was sent
-     * @param catchUp   brings this broker's metadata up to date. An expired lease is renewed only after that, because other leaders may have been
-     *                  elected meanwhile
      */
-    public void renew(long sentNanos, Supplier<CompletableFuture<Void>> catchUp) {
-        if (isFresh()) {
-            renewedNanos = sentNanos;
-        } else {
-            catchUp.get().thenRun(() -> renewedNanos = sentNanos);
-        }
+    public void renew(long sentNanos) {
+        renewedNanos = sentNanos;
+    }
+
+    /** This broker must not act as the leader of these partitions until the stage completes, even if it is elected. */
+    void suspend(Set<TopicPartition> partitions, CompletionStage<?> until) {
+        partitions.forEach(partition -> suspensions.merge(partition, 1, Integer::sum));
+        until.thenRun(() -> partitions.forEach(partition -> suspensions.compute(partition, (key, count) -> count == 1 ? null : count - 1)));
+    }
+
+    boolean isSuspended(TopicPartition partition) {
+        return suspensions.containsKey(partition);
     }
 
     /** Whether a heartbeat has reached the metadata store within the session timeout, so that this broker's metadata is current. */
-    boolean isFresh() {
+    public boolean isFresh() {
         return clock.nanoTime() - renewedNanos <= SESSION_NANOS;
     }
 

@@ -52,20 +52,6 @@ public final class Partition implements ReadableReplica {
         }
     }
 
-    /**
-     * Which followers must {@linkplain #confirmLeadership confirm} a leader whose heartbeats are recent. Such a leader can have been replaced only by
-     * a reassignment that has removed its replica, and learns of that within a session timeout.
-     */
-    public enum Witnesses {
-        NONE,
-        /** So many that the others are fewer than {@code min.insync.replicas}. */
-        ENOUGH_IN_SYNC,
-        ALL_IN_SYNC
-    }
-
-    /** How long a request waits for {@link #confirmLeadership}. A follower that hangs must not hold up its other partitions for long. */
-    public static final long CONFIRMATION_TIMEOUT_MS = 2_000;
-
     private final TopicPartition topicPartition;
     private final Uuid topicId;
     private final PartitionLog log;
@@ -76,6 +62,7 @@ public final class Partition implements ReadableReplica {
     private final CommitHold hold;
     private final TopicCounters counters;
     private final ReplicationQuota quota;
+    private final LeaderLease lease;
     /** Fetches that wait for the high watermark to advance. */
     private final Waiters consumers = new Waiters();
     /** Fetches that wait for the log end offset to advance. */
@@ -104,6 +91,7 @@ public final class Partition implements ReadableReplica {
         this.gate = gate;
         this.counters = counters;
         this.quota = context.quota();
+        this.lease = context.lease();
         this.hold = hold;
         this.protocol = state.replicas().size() <= 1 ? new LocalCommit(log, consumers, hold)
                 : new IsrCommit(this, state, context, consumers, followers, hold);
@@ -422,12 +410,14 @@ public final class Partition implements ReadableReplica {
 
     /** Whether this broker may act as the leader: see {@link LeaderLease}. */
     public boolean isLeading() {
-        return protocol.holdsLease();
+        return protocol.holdsLease() && !lease.isSuspended(topicPartition);
     }
 
     /** @throws NotLeaderOrFollowerException another broker may have been elected, so the client must refresh its metadata */
     public void ensureLeading() {
-        if (!isLeading()) {
+        if (lease.isSuspended(topicPartition)) {
+            throw new NotLeaderOrFollowerException("Partition " + topicPartition + " waits until a reassignment has reached its former replicas");
+        } else if (!protocol.holdsLease()) {
             throw leaseLost();
         }
     }
@@ -447,10 +437,10 @@ public final class Partition implements ReadableReplica {
 
     /**
      * Completes if no other leader had committed anything before this call, and otherwise fails with {@link NotLeaderOrFollowerException}. Without
-     * the database, it always asks the followers: their fetches prove nothing, because they may have waited while this broker was paused.
+     * the database, it asks the followers: their fetches prove nothing, because they may have waited while this broker was paused.
      */
-    public CompletableFuture<Void> confirmLeadership(Witnesses witnesses) {
-        return protocol instanceof IsrCommit isr ? isr.confirmLeadership(witnesses) : CompletableFuture.completedFuture(null);
+    public CompletableFuture<Void> confirmLeadership() {
+        return protocol instanceof IsrCommit isr && isr.mayHaveBeenReplaced() ? isr.askFollowersToConfirm() : CompletableFuture.completedFuture(null);
     }
 
     NotLeaderOrFollowerException leaseLost() {

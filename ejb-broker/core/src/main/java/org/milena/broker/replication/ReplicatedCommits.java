@@ -205,10 +205,6 @@ final class ReplicatedCommits {
         return !replicas.electableFollowers().isEmpty();
     }
 
-    synchronized Set<Integer> inSyncFollowers() {
-        return replicas.inSyncFollowers();
-    }
-
     synchronized Set<Integer> electableFollowers() {
         return replicas.electableFollowers();
     }

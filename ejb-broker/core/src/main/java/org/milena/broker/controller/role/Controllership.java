@@ -257,10 +257,22 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     /** Completes when the image has everything that is in the metadata store now. */
     public CompletableFuture<Void> catchUp() {
+        return readMetadataIf(heartbeat -> true);
+    }
+
+    /** Completes when the image has everything that the last heartbeat has found. That usually needs no further read. */
+    public CompletableFuture<Void> heartbeatApplied() {
+        return readMetadataIf(metadata::isBehind);
+    }
+
+    private CompletableFuture<Void> readMetadataIf(Predicate<HeartbeatResult> isNeeded) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         context.executeUnlessStopping(() -> {
             try {
-                if (!stateMachine.isActive() && lastHeartbeat != null) {
+                if (stateMachine.isRecovering()) { // A read would hide the end of the write-back from the next heartbeat.
+                    throw new IllegalStateException("The metadata database was rolled back, and its changes are being written back");
+                }
+                if (!stateMachine.isActive() && lastHeartbeat != null && isNeeded.test(lastHeartbeat)) {
                     readMetadata(lastHeartbeat);
                 }
                 done.complete(null);

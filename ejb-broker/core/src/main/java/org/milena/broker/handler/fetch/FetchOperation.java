@@ -83,7 +83,7 @@ final class FetchOperation {
         boolean awaitsDownloads = !downloads.isEmpty() && reads.isEmpty() && wait.awaitsDownloads(remoteWaitMs);
         if (!awaitsDownloads && (wait.expired() || reads.canComplete(request.minBytes()))) {
             end();
-            OutOfRangeCheck.before(this::reply, reads, context);
+            context.reply(context.quota().admitFetch(reads.bytes()) ? answer.build(reads) : answer.buildThrottled(reads));
             return;
         }
         reads.release();
@@ -98,10 +98,6 @@ final class FetchOperation {
             context.onClose(this::abandon); // at once, when the connection has closed during the read
             wait.readAgain();
         }
-    }
-
-    private void reply() {
-        context.reply(context.quota().admitFetch(reads.bytes()) ? answer.build(reads) : answer.buildThrottled(reads));
     }
 
     private void abandon() {

@@ -21,7 +21,6 @@ import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartit
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.milena.broker.api.registry.SchemaStorage;
 import org.milena.broker.authorizer.Operation;
 import org.milena.broker.handler.AccessCheck;
 import org.milena.broker.handler.AccessRule;
@@ -37,7 +36,6 @@ import org.milena.broker.log.DownloadWait;
 import org.milena.broker.log.PartitionLog;
 import org.milena.broker.log.PartitionLog.TimestampedOffset;
 import org.milena.broker.replication.Partition;
-import org.milena.broker.replication.Partition.Witnesses;
 import org.milena.broker.replication.ReplicaManager;
 
 /**
@@ -49,6 +47,8 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
 
     private static final short FIRST_WITH_EPOCH = 4;
     private static final short KNOWS_NOT_AVAILABLE = 5;
+    /** A follower that hangs must not hold up the request's other partitions for long. */
+    private static final long CONFIRMATION_TIMEOUT_MS = 2_000;
     private static final Logger LOG = System.getLogger(ListOffsetsHandler.class.getName());
 
     private static final long LATEST = -1;
@@ -180,15 +180,11 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
         }
     }
 
-    /**
-     * A leader that has been replaced would hide records that its successor has acknowledged from a client that reads up to the end. The schema
-     * registry refuses what it does not find there, so it cannot accept even the brief lag after a reassignment, as Kafka's clients do.
-     */
+    /** A leader that has been replaced would hide records that its successor has acknowledged from a client that reads up to the end. */
     private static CompletableFuture<Void> confirmLeadership(RequestContext context, Partition partition) {
-        boolean isRegistry = partition.topicPartition().topic().equals(SchemaStorage.TOPIC);
-        CompletableFuture<Void> confirmed = partition.confirmLeadership(isRegistry ? Witnesses.ENOUGH_IN_SYNC : Witnesses.NONE);
+        CompletableFuture<Void> confirmed = partition.confirmLeadership();
         if (!confirmed.isDone()) {
-            context.schedule(Partition.CONFIRMATION_TIMEOUT_MS, () -> confirmed.completeExceptionally(Errors.NOT_LEADER_OR_FOLLOWER.exception()));
+            context.schedule(CONFIRMATION_TIMEOUT_MS, () -> confirmed.completeExceptionally(Errors.NOT_LEADER_OR_FOLLOWER.exception()));
         }
         return confirmed;
     }

@@ -12,7 +12,8 @@ final class DatabaseWarnings {
     private static final System.Logger LOG = System.getLogger(DatabaseWarnings.class.getName());
 
     private final String database;
-    private final AtomicBoolean timedOut = new AtomicBoolean();
+    /** Set until the first connection, which also loads the driver and TLS, and so can be slow. If there is none, the start fails with the cause. */
+    private final AtomicBoolean timedOut = new AtomicBoolean(true);
     private final AtomicBoolean readOnly = new AtomicBoolean();
 
     DatabaseWarnings(String database) {

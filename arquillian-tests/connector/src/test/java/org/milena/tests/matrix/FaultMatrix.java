@@ -217,6 +217,15 @@ abstract class FaultMatrix {
         Assumptions.assumeTrue(AppServer.isWildFly(), "Payara keeps no entry");
         assumeSplits();
         AppServer server = journal.server();
+        assertThat(Recovery.decisions(server)).isNotEmpty();
+
+        Wait.untilAsserted("the deletion of the entries", () -> { // a recovery pass may write one back, so the manual repeats the commands
+            deleteEntries(server);
+            assertThat(Recovery.decisions(server)).isEmpty();
+        });
+    }
+
+    private static void deleteEntries(AppServer server) throws Exception {
         List<String> manual = Files.readAllLines(DatabaseServer.MANUAL).stream().map(String::strip)
                 .filter(line -> line.contains("log-store")).toList();
         List<String> script = new ArrayList<>(manual.subList(0, 1));
@@ -224,10 +233,6 @@ abstract class FaultMatrix {
             String delete = manual.get(1).replace("ID", entry.getFileName().toString().replace('_', ':'));
             script.addAll(List.of("try", delete, "catch", "echo not deleted", "end-try"));
         }
-        assertThat(script).hasSizeGreaterThan(1);
-
         server.administer(Files.write(server.directory().resolve("delete.cli"), script));
-
-        assertThat(Recovery.decisions(server)).isEmpty();
     }
 }

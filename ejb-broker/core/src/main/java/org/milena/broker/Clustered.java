@@ -64,7 +64,6 @@ import org.milena.broker.replication.ReplicaRepairs;
 import org.milena.broker.replication.ReplicationQuota;
 import org.milena.broker.replication.TailComparison;
 import org.milena.broker.replication.TransactionPartitionRouter;
-import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.time.Timer;
 import org.milena.broker.transaction.ProducerIds;
 import org.milena.broker.transaction.RemoteCoordinators;
@@ -264,7 +263,7 @@ final class Clustered implements Topology {
         TransactionPartitionRouter everywhere = new TransactionPartitionRouter(nodeId, image, replicas, markers, durability, peers);
         return new TransactionRouting(everywhere, everywhere,
                 new RemoteCoordinators(nodeId, image, peers, () -> topics.internalTopic(TransactionTopic.NAME),
-                        new CoalescedCall(this::catchUp), topics.features()));
+                        this::catchUp, topics.features()));
     }
 
     @Override

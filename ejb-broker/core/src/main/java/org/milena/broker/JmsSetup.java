@@ -10,7 +10,6 @@ import org.milena.broker.handler.jms.JmsCatalogHandler;
 import org.milena.broker.jms.JmsEnvironment;
 import org.milena.broker.replication.Partition;
 import org.milena.broker.replication.ReplicaManager;
-import org.milena.broker.share.CoalescedCall;
 
 /** The part of {@link ListenerStage} that serves the destinations of Jakarta Messaging clients. */
 final class JmsSetup {
@@ -21,7 +20,7 @@ final class JmsSetup {
     static void start(BrokerContext context, PartitionStage stage, GroupCoordinator groups, HousekeepingStage housekeeping, ApiRegistry apis) {
         ReplicaManager replicas = stage.replicas();
         PartitionBounds bounds = new PartitionBounds(replicas, stage.topology().leaderOffsets());
-        JmsEnvironment environment = new JmsEnvironment(context.config(), stage.topics(), groups, new CoalescedCall(stage.topology()::catchUp),
+        JmsEnvironment environment = new JmsEnvironment(context.config(), stage.topics(), groups, stage.topology()::catchUp,
                 partitions -> bounds.of(partitions.stream().filter(partition -> !hasUnknownEnd(replicas, partition)).toList()),
                 group -> flush(replicas.led(OffsetsTopic.NAME, groups.partitionFor(group))));
         housekeeping.tasks().everySecond(JmsCatalogHandler.register(apis, environment, context.clock())::tick);

@@ -13,7 +13,6 @@ import org.milena.broker.handler.share.ShareSessions;
 import org.milena.broker.handler.share.TxnShareAcknowledgeHandler;
 import org.milena.broker.handler.share.WatchShareRecordsHandler;
 import org.milena.broker.replication.ReplicaManager;
-import org.milena.broker.share.CoalescedCall;
 import org.milena.broker.share.DeadLetterTopicCreation;
 import org.milena.broker.share.RoutedDeadLetterProducer;
 import org.milena.broker.share.ShareEnvironment;
@@ -29,7 +28,7 @@ record ShareDelivery(SharePartitions partitions, ShareSessions sessions, QueueBr
                 new RoutedShareStateStore(context.nodeId(), context.metadata()::image, topology.peers(), transactions.shareStates(), features),
                 new DeadLetterTopicCreation(new RoutedDeadLetterProducer(stage.replicas(), topology.peers(), context.metrics()), context.config(),
                         context.metadata()::image, request -> stage.topics().createAtController(() -> request)),
-                stage.producerIds()::next, context.config(), context.metadata()::image, new CoalescedCall(topology::catchUp),
+                stage.producerIds()::next, context.config(), context.metadata()::image, topology::catchUp,
                 logs.network().timer(), context.clock(), features);
         SharePartitions partitions = context.resources().add(new SharePartitions(environment));
         return new ShareDelivery(partitions, new ShareSessions(partitions, () -> context.config().get().intValue(ShareKeys.MAX_SHARE_SESSIONS),

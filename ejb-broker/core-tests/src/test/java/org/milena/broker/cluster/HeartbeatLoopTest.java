@@ -2,6 +2,7 @@ package org.milena.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,17 @@ class HeartbeatLoopTest {
             assertThat(log.messages()).satisfiesExactly(first -> assertThat(first).startsWith("The metadata database is unreachable"),
                     second -> assertThat(second).isEqualTo("The metadata database is reachable again"));
         }
+    }
+
+    /** While the lease has expired, each heartbeat asks for a read. If those piled up, each would come too late to renew the lease. */
+    @Test
+    void readsThatAreSlowerThanTheHeartbeatsDoNotPileUpAfterAStall() {
+        node.readDelaysMs().add(10_000);
+        node.readDelaysMs().addAll(Collections.nCopies(100, 1_000));
+        new SimTopics(cluster).create("orders", 1, 3);
+        cluster.world.advance(60_000);
+        assertThat(node.image().topic("orders")).isNotNull();
+        assertThat(node.readDelaysMs()).hasSizeBetween(90, 99);
     }
 
     @Test

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.milena.broker.log.AppendOrigin;
 import org.milena.broker.metadata.MetadataImage.PartitionImage;
 import org.milena.broker.replication.CoordinatorPartitions;
+import org.milena.broker.replication.LeaderLease;
 import org.milena.broker.replication.Partition;
 
 /** Tests a leader that cannot reach the metadata database: it keeps leading only while it can rule out that it has been replaced. */
@@ -209,5 +210,15 @@ class LeaderLeaseTest {
         initialLeader.resume();
         cluster.world.advance(2_000);
         assertThat(initialLeader.replicas.led("orders", 0)).isNull();
+    }
+
+    @Test
+    void anEarlierHeartbeatDoesNotShortenTheLease() {
+        LeaderLease lease = new LeaderLease(cluster.world);
+        long earlierNanos = cluster.world.nanoTime();
+        cluster.world.advance(2 * Membership.MIN_SESSION_TIMEOUT_MS);
+        lease.renew(cluster.world.nanoTime());
+        lease.renew(earlierNanos);
+        assertThat(lease.isFresh()).isTrue();
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -368,6 +369,11 @@ final class SimNode {
     /** Delays this many of the broker's future calls to the metadata store, or their responses, chosen at random. 0 cancels the pending delays. */
     void delayStore(int count) {
         slowStore.delay(count);
+    }
+
+    /** See {@link SlowStore#readDelaysMs}. */
+    Queue<Integer> readDelaysMs() {
+        return slowStore.readDelaysMs();
     }
 
     /** This broker's own access to the shared metadata store, which has this broker's faults. */

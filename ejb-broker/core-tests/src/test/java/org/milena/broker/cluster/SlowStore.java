@@ -2,6 +2,8 @@ package org.milena.broker.cluster;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.Set;
 import org.milena.broker.metadata.InMemoryMetadataStore;
 
@@ -16,6 +18,7 @@ final class SlowStore {
 
     private final InMemoryMetadataStore store;
     private final SimCluster cluster;
+    private final Queue<Integer> readDelaysMs = new ArrayDeque<>();
     private int delaysLeft;
 
     SlowStore(InMemoryMetadataStore store, SimCluster cluster) {
@@ -28,10 +31,18 @@ final class SlowStore {
         delaysLeft = times;
     }
 
+    /** How long the next reads of the metadata take. Each read removes its entry. */
+    Queue<Integer> readDelaysMs() {
+        return readDelaysMs;
+    }
+
     /** Returns a proxy of the store whose delays block the given simulated thread. */
     <T> T proxyFor(SimExecutor thread, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             maybeDelay(thread, method.getName());
+            if (method.getName().equals("changesSince") && !readDelaysMs.isEmpty()) {
+                thread.block(readDelaysMs.remove());
+            }
             try {
                 return method.invoke(store, arguments);
             } catch (InvocationTargetException e) {

@@ -42,12 +42,15 @@ public final class LeaderLease {
     }
 
     /**
-     * Renews the lease after a successful heartbeat, once this broker's metadata has all that the heartbeat has found.
+     * Renews the lease after a successful heartbeat, once this broker's metadata has all that the heartbeat has found. Heartbeats that waited for the
+     * same read arrive here in any order.
      *
      * @param sentNanos when the heartbeat was sent
      */
-    public void renew(long sentNanos) {
-        renewedNanos = sentNanos;
+    public synchronized void renew(long sentNanos) {
+        if (sentNanos - renewedNanos > 0) {
+            renewedNanos = sentNanos;
+        }
     }
 
     /** This broker must not act as the leader of these partitions until the stage completes, even if it is elected. */

@@ -61,7 +61,8 @@ import org.milena.protocol.message.ReportReplicasRequestData;
  * because the store may then differ from the image: the next controller reloads the metadata and receives a new report from every broker.
  *
  * <p>Any thread may call the public methods, except where noted. State changes only on the {@linkplain AdminContext#serial serial executor}. If a
- * heartbeat result is still queued there when the next one arrives, only the newer one is processed.
+ * heartbeat result is still queued there when the next one arrives, only the newer one is processed. Callers that wait for a read of
+ * the metadata share it likewise, so a slow store does not lengthen that queue.
  */
 public final class Controllership implements Membership.Listener, IsrProposal.Sender {
 
@@ -77,6 +78,8 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
     private final ReplicaReporter reporter;
     private final BrokerSizes sizes;
     private final AtomicReference<HeartbeatResult> pendingHeartbeat = new AtomicReference<>();
+    private final CoalescedCall currentRead = new CoalescedCall(() -> readMetadataIf(heartbeat -> true));
+    private final CoalescedCall heartbeatRead;
     /** Null before the first heartbeat. */
     private HeartbeatResult lastHeartbeat;
     /** The last controller epoch that this broker has given up. It is never resumed. */
@@ -98,6 +101,7 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
                 new LongAdder());
         this.stateMachine = new ControllerStateMachine(brokerStart.brokerId());
         this.metadata = new MetadataFollower(context, brokerStart.formerRoles());
+        this.heartbeatRead = new CoalescedCall(() -> readMetadataIf(metadata::isBehind));
         this.channel = new ControllerChannel(brokerStart.brokerId(), brokerStart.incarnation(), peers, timer,
                 proposals -> submit(controller -> controller.alterIsr(proposals)), onIsrRefused);
         this.reporter = new ReplicaReporter(context, brokerStart, stateMachine, metadata, channel, peers, requestHeartbeat);
@@ -257,12 +261,12 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
 
     /** Completes when the image has everything that is in the metadata store now. */
     public CompletableFuture<Void> catchUp() {
-        return readMetadataIf(heartbeat -> true);
+        return currentRead.get();
     }
 
     /** Completes when the image has everything that the last heartbeat has found. That usually needs no further read. */
     public CompletableFuture<Void> heartbeatApplied() {
-        return readMetadataIf(metadata::isBehind);
+        return heartbeatRead.get();
     }
 
     private CompletableFuture<Void> readMetadataIf(Predicate<HeartbeatResult> isNeeded) {
@@ -278,6 +282,9 @@ public final class Controllership implements Membership.Listener, IsrProposal.Se
                 done.complete(null);
             } catch (RuntimeException e) {
                 done.completeExceptionally(e);
+            } catch (Error e) {
+                done.completeExceptionally(e); // Otherwise no later read would begin.
+                throw e;
             }
         });
         return done;

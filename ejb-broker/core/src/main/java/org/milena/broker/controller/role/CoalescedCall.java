@@ -1,25 +1,26 @@
-package org.milena.broker.share;
+package org.milena.broker.controller.role;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Runs an asynchronous call once for all callers that arrive while the previous one is running. Each gets a call that began after it arrived. */
-public final class CoalescedCall implements Supplier<CompletableFuture<Void>> {
+final class CoalescedCall implements Supplier<CompletableFuture<Void>> {
 
     private final Supplier<CompletableFuture<Void>> call;
     private boolean running;
     private CompletableFuture<Void> next;
 
-    public CoalescedCall(Supplier<CompletableFuture<Void>> call) {
+    CoalescedCall(Supplier<CompletableFuture<Void>> call) {
         this.call = call;
     }
 
+    /** Each caller has its own future, so one that completes it early affects no other. */
     @Override
     public CompletableFuture<Void> get() {
         CompletableFuture<Void> result;
         synchronized (this) {
             next = next == null ? new CompletableFuture<>() : next;
-            result = next;
+            result = next.copy();
             if (running) {
                 return result;
             }

@@ -74,6 +74,7 @@ final class SimBackup {
     private final Map<PointId, Sample> samples = new HashMap<>();
     private int highestEarlierEpoch = -1;
     private long highestEarlierProducerId = -1;
+    private long replacedMs = Long.MAX_VALUE;
 
     SimBackup(SimCluster cluster, CommitTimeline timeline, boolean hasBucketFaults) {
         this.cluster = cluster;
@@ -124,6 +125,11 @@ final class SimBackup {
         highestEarlierProducerId = earlier.highestProducerId();
     }
 
+    /** The successor takes the tiered objects over. It keeps those that it does not need for one retention, whenever a point names them later. */
+    void replace() {
+        replacedMs = cluster.world.millis();
+    }
+
     RestoredCluster.Original asOriginal() {
         long issued = ledger.producerIds().stream().reduce(timeline.highestProducerId(), Math::max);
         return new RestoredCluster.Original(timeline, ledger, Math.max(highestEarlierEpoch, timeline.highestEpoch()),
@@ -148,7 +154,7 @@ final class SimBackup {
         }
         PointHeader point = new BackupBucket(new SimToolStore(cluster.bucket), key.group(1)).point(PointId.parse(key.group(2) + "-" + key.group(3)))
                 .join().header();
-        long keptMs = point.timeMs() + RETENTION_MS - cluster.world.millis();
+        long keptMs = Math.min(point.timeMs(), replacedMs) + RETENTION_MS - cluster.world.millis();
         cluster.trace(() -> point);
         if (keptMs > 0) {
             points.add(point);

@@ -258,6 +258,7 @@ final class SiteSwitchSimulation {
         SimCluster old = cluster;
         RestoredCluster.Original original = backup.asOriginal();
         RestoredCluster restored = new RestoredCluster(site, point, original, backup::count);
+        backup.replace();
         restored.start();
         restored.check(kind != Switch.WITHOUT_BUCKET);
         SimStandby standby = backup.standby;

@@ -39,6 +39,8 @@ final class ReplicationSimulation {
 
     /** How long a client may wait in a cluster without faults. */
     private static final long PROGRESS_TIMEOUT_MS = 30_000;
+    /** How long a crashed leader keeps a follower waiting if the only other copy of its last batches is in an unreachable bucket. */
+    private static final long COMPARISON_PATIENCE_MS = 30_000;
 
     final SimCluster cluster;
     final SimFaults faults;
@@ -250,7 +252,7 @@ final class ReplicationSimulation {
     /** Replication, producers and tail consumers recover while the bucket is unreachable, and all the rest after it has returned. */
     private void finishTiered() {
         tiering.beginOutage();
-        awaitInSync();
+        awaitInSync(COMPARISON_PATIENCE_MS);
         workload.awaitTailProgress(this::await);
         tiering.endOutage();
         finish();
@@ -302,7 +304,7 @@ final class ReplicationSimulation {
 
     /** Waits until the cluster, which must be free of faults by now, has converged and all clients have finished. */
     void finish() {
-        awaitInSync();
+        awaitInSync(0);
         await("all replicas of the changelog to catch up", changelog::settles);
         changelog.check();
         if (queue != null) {
@@ -321,15 +323,19 @@ final class ReplicationSimulation {
         history.checkAll();
     }
 
-    private void awaitInSync() {
-        await("all replicas to be in sync", () -> {
+    private void awaitInSync(long extraMs) {
+        await("all replicas to be in sync", extraMs, () -> {
             changelog.recreateIfLostAtCreation();
             return cluster.isInSync();
         });
     }
 
     private void await(String description, BooleanSupplier condition) {
-        long timeoutMs = PROGRESS_TIMEOUT_MS + (backup == null ? 0 : 2 * SimBackup.RETENTION_MS); // Garbage is kept for the points.
+        await(description, 0, condition);
+    }
+
+    private void await(String description, long extraMs, BooleanSupplier condition) {
+        long timeoutMs = PROGRESS_TIMEOUT_MS + extraMs + (backup == null ? 0 : 2 * SimBackup.RETENTION_MS); // Garbage is kept for the points.
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += 150) {
             Invariant.PROGRESS.check(waitedMs < timeoutMs, () -> "waited in vain for " + description + ": " + cluster.store.load().topics()
                     + ", stalled: " + cluster.nodes.stream().map(node -> node.replicas.stalledReplicas()).toList()

@@ -44,6 +44,8 @@ final class SimBranch {
     private final Set<BranchContent> acknowledged = new HashSet<>();
     private long producerId;
     private short epoch;
+    /** Counts the InitProducerId requests, so that a late response is ignored. */
+    private int inits;
 
     SimBranch(String transactionalId) {
         this.transactionalId = transactionalId;
@@ -55,9 +57,12 @@ final class SimBranch {
 
     CompletableFuture<Errors> init(SimNode coordinator) {
         InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(transactionalId).setTransactionTimeoutMs(60_000);
+        int sent = ++inits;
         return send(coordinator, 5, request, InitProducerIdResponseData.class).thenApply(response -> {
-            producerId = response.producerId();
-            epoch = response.producerEpoch();
+            if (sent == inits) {
+                producerId = response.producerId();
+                epoch = response.producerEpoch();
+            }
             return Errors.forCode(response.errorCode());
         });
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,9 @@ class LauncherTest {
 
     private static final Path SOURCES = Path.of("../../deploy/distribution/src/main/dist");
 
+    /** Without this option, a start leaves a recording of classes behind, which writes to the base. */
+    private static final String NO_RECORDING = "-Xshare:auto";
+
     private final Map<String, String> environment = new HashMap<>();
     private Path directory;
     private Path base;
@@ -34,8 +38,16 @@ class LauncherTest {
         base = directory.resolve("my $base");
         Path java = write(directory.resolve("a jre/bin/java"), Files.readString(Path.of("src/test/resources/launcher/java")));
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        environment.putAll(Map.of("MILENA_BASE", base.toString(), "JAVA_HOME", directory.resolve("a jre").toString(), "JAVA_OPTS", "-Xshare:auto"));
+        environment.putAll(Map.of("MILENA_BASE", base.toString(), "JAVA_HOME", directory.resolve("a jre").toString(), "JAVA_OPTS", NO_RECORDING));
         install("old version");
+    }
+
+    /** A recording would race with the deletion of the directory, and fail the test only now and then. */
+    @AfterEach
+    void noRecordingOutlivesTheTest() {
+        if (Files.exists(base.resolve("milena.pid"))) {
+            assertThat(base.resolve("wildfly/tmp/recording")).doesNotExist();
+        }
     }
 
     @Test
@@ -289,7 +301,7 @@ class LauncherTest {
 
         write(home.resolve("lib/kafka/milena-kafka-tools.jar"), "");
         write(base.resolve("milena.pid"), ProcessHandle.current().pid() + "\n");
-        environment.putAll(Map.of("KAFKA_OPTS", "-Da=1 *", "JAVA_OPTS", "-Dfor.the.server"));
+        environment.putAll(Map.of("KAFKA_OPTS", "-Da=1 *", "JAVA_OPTS", "-Dfor.the.server " + NO_RECORDING));
         assertThat(milena(7, "kafka", "topics", "--topic", "a b", "")).doesNotContain("for.the.server")
                 .contains("<-Da=1><*>", "KafkaCommand><" + base + "><><topics><--topic><a b><>");
 

@@ -77,7 +77,8 @@ public final class Console implements AutoCloseable {
 
     /** Creates an admin client, which the caller must close. */
     public Admin createAdminClient() {
-        return Admin.create(Map.of("bootstrap.servers", bootstrap));
+        int timeoutMs = Math.toIntExact(Wait.TIMEOUT.toMillis());
+        return Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs));
     }
 
     public String bootstrap() {

@@ -1,8 +1,10 @@
 package org.milena.sql.engine.operator;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import org.apache.commons.lang3.reflect.MethodUtils;
 
-/** Reaches the private fields of Flink's classes, where Flink offers no other way to inspect or wrap an operator. */
+/** Reaches the private fields and methods of Flink's classes, where Flink offers no other way to inspect or wrap an operator. */
 public final class Fields {
 
     private Fields() {
@@ -20,6 +22,16 @@ public final class Fields {
     public static void set(Object owner, String name, Object value) {
         try {
             find(owner, name).set(owner, value);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
+    public static void call(Object owner, String name, Object... arguments) {
+        try {
+            MethodUtils.invokeMethod(owner, true, name, arguments);
+        } catch (InvocationTargetException e) {
+            throw new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {
             throw unsupported(e);
         }

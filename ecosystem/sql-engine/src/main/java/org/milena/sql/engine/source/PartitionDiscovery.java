@@ -7,7 +7,9 @@ import org.apache.flink.api.connector.source.SplitEnumerator;
 import org.apache.flink.api.connector.source.SplitEnumeratorContext;
 import org.apache.flink.connector.kafka.source.enumerator.KafkaSourceEnumState;
 import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
+import org.apache.flink.runtime.source.event.SourceEventWrapper;
 import org.apache.flink.util.FlinkRuntimeException;
+import org.milena.sql.engine.operator.Fields;
 
 /** Flink's enumerator, which also reports to a reader how many partitions it has assigned. The reader gets its own partitions before that report. */
 record PartitionDiscovery(SplitEnumerator<KafkaPartitionSplit, KafkaSourceEnumState> kafka, SplitEnumeratorContext<KafkaPartitionSplit> context)
@@ -17,10 +19,27 @@ record PartitionDiscovery(SplitEnumerator<KafkaPartitionSplit, KafkaSourceEnumSt
     record Assigned(int partitions) implements SourceEvent {
     }
 
+    /**
+     * A report that may be lost, because a reader asks until it knows the number. When a task that has just failed refuses an ordinary event, Flink
+     * records that refusal instead of the task's failure.
+     */
+    private static final class Report extends SourceEventWrapper {
+        private static final long serialVersionUID = 1L;
+
+        Report(int partitions) {
+            super(new Assigned(partitions));
+        }
+
+        @Override
+        public boolean isLossTolerant() {
+            return true;
+        }
+    }
+
     @Override
     public void handleSourceEvent(int subtask, SourceEvent request) {
         try {
-            context.sendEventToSourceReader(subtask, new Assigned(kafka.snapshotState(-1).assignedSplits().size()));
+            Fields.call(context, "sendEventToSourceOperatorIfTaskReady", subtask, new Report(kafka.snapshotState(-1).assignedSplits().size()));
         } catch (Exception e) {
             throw new FlinkRuntimeException(e);
         }

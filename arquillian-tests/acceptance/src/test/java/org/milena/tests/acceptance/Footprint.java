@@ -17,6 +17,9 @@ import org.milena.tests.acceptance.cluster.Server;
 final class Footprint {
 
     private static final long HEAP_KIB = 1 << 20;
+    private static final String TABLES = """
+            SELECT format('%s %s KiB, %s live rows, %s dead rows', relname, pg_total_relation_size(relid) / 1024, n_live_tup, n_dead_tup)
+            FROM pg_stat_user_tables WHERE relname LIKE 'milena%' ORDER BY relname""";
 
     /** A resource, and by how much it may vary although it does not grow. */
     enum Resource {
@@ -36,11 +39,12 @@ final class Footprint {
     private Footprint() {
     }
 
-    /** Causes a full collection. */
-    static Map<Resource, Long> of(Server server, Database database) throws IOException, SQLException {
+    /** Causes a full collection. The directory gets the histogram of classes and the sizes of the tables, which show what has grown. */
+    static Map<Resource, Long> of(Server server, Database database, Path directory) throws IOException, SQLException {
         long pid = server.jvm().orElseThrow().pid();
         Path process = Path.of("/proc", Long.toString(pid));
         List<String> histogram = Installation.run(Path.of(System.getProperty("java.home"), "bin", "jcmd"), pid, "GC.class_histogram");
+        Files.write(Files.createDirectories(directory).resolve("classes.txt"), histogram);
         List<String> status = Files.readAllLines(process.resolve("status"));
         Map<Resource, Long> footprint = new EnumMap<>(Resource.class);
         footprint.put(Resource.LIVE_HEAP_KIB, column(histogram, "Total", 2) >> 10);
@@ -48,8 +52,9 @@ final class Footprint {
         footprint.put(Resource.NATIVE_KIB, column(status, "RssAnon:", 1) - HEAP_KIB);
         try (Stream<Path> descriptors = Files.list(process.resolve("fd")); Connection connection = database.connect()) {
             footprint.put(Resource.DESCRIPTORS, descriptors.count());
-            footprint.put(Resource.DATABASE_KIB, Long.valueOf(Database.query(connection,
-                    "SELECT sum(pg_total_relation_size(relid))::bigint / 1024 FROM pg_stat_user_tables WHERE relname LIKE 'milena%'").get(0)));
+            List<String> tables = Database.query(connection, TABLES);
+            Files.write(directory.resolve("tables.txt"), tables);
+            footprint.put(Resource.DATABASE_KIB, tables.stream().mapToLong(table -> Long.parseLong(table.split(" ")[1])).sum());
         }
         return footprint;
     }

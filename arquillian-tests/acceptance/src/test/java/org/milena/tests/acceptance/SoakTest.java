@@ -70,7 +70,7 @@ class SoakTest extends Scenario {
             while (Instant.now().isBefore(next)) {
                 keepUp();
             }
-            footprints.add(Footprint.of(servers.get(0), cluster().database()));
+            footprints.add(Footprint.of(servers.get(0), cluster().database(), Path.of("target", "soak", "fault-" + (round + 1))));
             System.out.println("SoakTest: after fault " + (round + 1) + " " + footprints.get(round));
         }
         cluster().awaitRecoveryPoint();

@@ -69,6 +69,9 @@ abstract class Format5Contract extends Format4Contract {
         assertThat(offset("history", OffsetSpec.forTimestamp(FIRST_HISTORY_TIME.plusSeconds(125 * 60 - 1).toEpochMilli()))).isEqualTo(125);
 
         alter(ConfigResource.Type.TOPIC, "history", "segment.ms", "1");
+        // A leader with the old config would append to the release's segment, which local retention then keeps as the last one.
+        Wait.until("every replica has the config", () -> brokers().all().stream()
+                .allMatch(broker -> broker.logs().log(new TopicPartition("history", 0)).orElseThrow().config().segmentMs() == 1));
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", brokers().bootstrap()),
                 new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("history", 0, UpgradedBrokers.START.toEpochMilli(), null, "new")).get(PATIENCE_S, SECONDS);

@@ -60,7 +60,9 @@
     <milena.test.jit.level>1</milena.test.jit.level>
     <!-- The profile coverage changes it. -->
     <milena.test.agent/>
-    <milena.test.jvm.options>${milena.test.agent} -XX:TieredStopAtLevel=${milena.test.jit.level} -XX:+UseSerialGC -XX:MetaspaceSize=256m</milena.test.jvm.options>
+    <!-- At level 1, the JVM shrinks its code cache to 48 MiB, and then keeps discarding and recompiling the code of a large module's tests. -->
+    <milena.test.memory>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m</milena.test.memory>
+    <milena.test.jvm.options>${milena.test.agent} -XX:TieredStopAtLevel=${milena.test.jit.level} ${milena.test.memory}</milena.test.jvm.options>
     <!-- Tests append a line for each server start and EAR deployment; .ci/run counts them. -->
     <milena.test.starts>${maven.multiModuleProjectDirectory}/target/server-starts.log</milena.test.starts>
     <!-- Tests append their outcomes, which the last module prints. -->
@@ -283,7 +285,7 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 ${milena.test.memory}</argLine>
             <runOrder>alphabetical</runOrder>
             <reportsDirectory>${project.build.directory}/failsafe-reports/${milena.reports}</reportsDirectory>
             <systemPropertyVariables>

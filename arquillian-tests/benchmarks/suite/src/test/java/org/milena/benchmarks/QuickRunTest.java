@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.milena.benchmarks.method.Metric;
 import org.milena.benchmarks.report.Result;
 import org.milena.benchmarks.report.ResultFile;
+import org.milena.testing.LongRun;
 import org.milena.testing.NeedsMachine;
-import org.milena.testing.SecondTier;
 
 /** One workload, for seconds. It runs alone, because its servers have their real JVM options, and would start slowly beside other tests. */
-@SecondTier
+@LongRun
 @NeedsMachine
 class QuickRunTest {
 

@@ -14,6 +14,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.process.ExternalProcess;
 import org.milena.testing.process.Jvm;
@@ -22,6 +23,7 @@ import org.milena.tests.broker.Cluster;
 
 /** A Kafka Streams application with a state store: its internal topics, and its state after it lost its disk. */
 @ExtendWith(BrokerUnderTest.class)
+@LongRun
 class StreamsTest {
     private static final Duration PATIENCE = ExternalProcess.PATIENCE;
 

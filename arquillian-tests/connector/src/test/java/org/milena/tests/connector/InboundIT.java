@@ -43,6 +43,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.DeploymentException;
@@ -295,6 +296,7 @@ class InboundIT {
 
     @Test
     @Order(7)
+    @LongRun
     void theBrokerMayGoAndComeBack() throws Exception {
         int before = rows().size();
         server.undeploy(AppServer.EAR_NAME);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.milena.broker.faults.ForkedBroker;
 import org.milena.persistence.testing.PostgreSql;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.connector.Sender;
@@ -30,6 +31,7 @@ import org.milena.tests.connector.SenderServlet;
  * application's server and the broker are killed each for itself. Beside the sample the stand-alone resource adapter serves an application that
  * brings none.
  */
+@LongRun
 class RemoteMilenaIT extends OrderService {
 
     private static final boolean WILDFLY = AppServer.isWildFly();
@@ -123,7 +125,7 @@ class RemoteMilenaIT extends OrderService {
     @Order(7)
     void orderRowAndShipmentAgreeAfterTheBrokerWasKilled() throws Exception {
         Random random = Seeds.random();
-        int kills = Integer.getInteger("kills", Seeds.isLongRun() ? 5 : 1);
+        int kills = Integer.getInteger("kills", 5);
         for (int kill = 0; kill < kills; kill++) {
             int at = topics.shipped().size() + random.nextInt(100);
             send("outage" + kill + "-", "book", 150);
@@ -155,6 +157,6 @@ class RemoteMilenaIT extends OrderService {
     }
 
     static List<Point> points() {
-        return Seeds.isLongRun() ? List.of(Point.BEFORE_DECISION, Point.AFTER_DECISION) : List.of(Point.AFTER_DECISION);
+        return List.of(Point.BEFORE_DECISION, Point.AFTER_DECISION);
     }
 }

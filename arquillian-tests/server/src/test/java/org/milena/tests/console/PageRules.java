@@ -37,31 +37,26 @@ public final class PageRules {
     private PageRules() {
     }
 
-    /** Visits the pages that show a queue, with more dead letters than fit on a screen. */
-    static void holdOnThePagesOfAQueue(Console console) throws Exception {
-        QueueScene scene = new QueueScene(console, 2);
-        scene.create(30);
-        try {
-            List<String> paths = new ArrayList<>(listsAndTabs(scene));
-            Stream.of("topic", "topic-cleanup", "queue", "group-records", "group-offsets", "group-cleanup")
-                    .forEach(view -> paths.add(view + "?name=" + scene.id(0)));
-            check(console, paths, Set.of("quotas")::contains);
-        } finally {
-            scene.delete();
-        }
+    /** Visits every view of the console with two queues, and more dead letters than fit on a screen. */
+    static void holdWithFewQueues(Console console) throws Exception {
+        holdOnEveryPage(console, 2, 30, Set.of("quotas")::contains);
     }
 
     /** Visits every view of the console with 200 queues and 1,000 dead letters, and also runs axe on each. */
-    public static void holdOnEveryPage(Console console) throws Exception {
-        QueueScene scene = new QueueScene(console, 200);
-        scene.create(1_000);
+    public static void holdWithManyQueues(Console console) throws Exception {
+        holdOnEveryPage(console, 200, 1_000, path -> true);
+    }
+
+    private static void holdOnEveryPage(Console console, int queues, int deadLetters, Predicate<String> needsAxe) throws Exception {
+        QueueScene scene = new QueueScene(console, queues);
+        scene.create(deadLetters);
         try {
             List<String> paths = new ArrayList<>(listsAndTabs(scene));
             for (String view : views()) {
                 String name = OTHER_NAMES.matcher(view).matches() ? "admin" : scene.id(0);
                 paths.add(view + "?name=" + name + "&topic=" + scene.id(0));
             }
-            check(console, paths, path -> true);
+            check(console, paths, needsAxe);
         } finally {
             scene.delete();
         }

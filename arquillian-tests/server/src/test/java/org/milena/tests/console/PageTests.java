@@ -37,21 +37,34 @@ public final class PageTests {
         return tests;
     }
 
-    /** Returns all tests, including those of {@link #smoke}. They run on only one of the application servers. */
-    public static Map<String, PageTest> all() {
+    /** Returns the tests that CI runs: those of {@link #smoke}, those of access and of destructive actions, and a visit of every page. */
+    public static Map<String, PageTest> essential() {
         Map<String, PageTest> tests = smoke();
         tests.put("login returns to the requested page", LoginPages::loginReturnsToTheRequestedPage);
         tests.put("frame: a form needs its session's token", FramePages::aFormNeedsItsSessionsToken);
         tests.put("frame: an open page is notified of a change", FramePages::anOpenPageIsNotified);
+        tests.put("markup from Kafka clients is escaped", HostileNames::markupIsEscaped);
+        tests.put("proxy login headers are UTF-8", NonAsciiText::proxyHeadersAreUtf8);
+        tests.put("path traversal does not bypass the login", LoginPages::pathTraversalDoesNotBypassLogin);
+        tests.put("REST: invalid requests are rejected with the cause", RestApi::invalidRequestsAreRejected);
+        tests.put("REST: each operation requires its role", RestApi::eachOperationRequiresItsRole);
+        tests.put("REST: an update keeps the user's omitted prefixes", RestApi::anUpdateKeepsOmittedPrefixes);
+        tests.put("records and topics are deleted after confirmation", TopicPages::deletionsRequireConfirmation);
+        tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
+        tests.put("security: a viewer gets only the client configuration", SecurityPages::aViewerGetsOnlyTheClientConfig);
+        tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
+        tests.put("every page shows JMS names, and its actions on the first screen", PageRules::holdWithFewQueues);
+        return tests;
+    }
+
+    /** Returns all tests, including those of {@link #essential}. They run on only one of the application servers. */
+    public static Map<String, PageTest> all() {
+        Map<String, PageTest> tests = essential();
         tests.put("frame: times are in the browser's zone, which can be changed", FramePages::timesAreInTheBrowsersZone);
         tests.put("a topic config is changed after a preview, and reset", TopicPages::aConfigIsChangedAfterAPreview);
         tests.put("internal topics are hidden unless shown or searched for", TopicPages::internalTopicsAreHiddenUnlessShownOrSearchedFor);
         tests.put("internal groups are hidden, and their reset warns", InternalPages::ownNamesAreHiddenAndAResetWarns);
-        tests.put("records and topics are deleted after confirmation", TopicPages::deletionsRequireConfirmation);
         tests.put("selected topics survive a refresh and are emptied where allowed", TopicPages::aSelectionSurvivesARefreshAndIsEmptiedWhereAllowed);
-        tests.put("markup from Kafka clients is escaped", HostileNames::markupIsEscaped);
-        tests.put("proxy login headers are UTF-8", NonAsciiText::proxyHeadersAreUtf8);
-        tests.put("path traversal does not bypass the login", LoginPages::pathTraversalDoesNotBypassLogin);
         tests.put("a message is found and resent", MessagePages::aMessageIsFoundAndResent);
         tests.put("messages are paged, with JSON fields as columns", MessagePages::messagesArePagedWithColumns);
         tests.put("a resent message keeps its bytes and partition", MessagePages::aResentMessageKeepsItsBytes);
@@ -67,9 +80,6 @@ public final class PageTests {
         tests.put("shared: a row opens its page, and the breadcrumb leads back", SharedComponents::aRowOpensItsPageAndTheBreadcrumbLeadsBack);
         tests.put("shared: a page warns while it cannot reach the server", SharedComponents::aPageWarnsWhileItCannotReachTheServer);
         tests.put("shared: a chart shows its values to mouse and keyboard", SharedComponents::aChartShowsItsValuesToMouseAndKeyboard);
-        tests.put("REST: invalid requests are rejected with the cause", RestApi::invalidRequestsAreRejected);
-        tests.put("REST: each operation requires its role", RestApi::eachOperationRequiresItsRole);
-        tests.put("REST: an update keeps the user's omitted prefixes", RestApi::anUpdateKeepsOmittedPrefixes);
         tests.put("REST: the reference page has commands to copy", RestApi::theReferenceHasCommandsToCopy);
         tests.put("the warning about records that were deleted unread links to the topic's retention",
                 OverviewPages::missedRecordsLinkToRetention);
@@ -86,18 +96,14 @@ public final class PageTests {
         tests.put("share groups: an acknowledgement in doubt is committed", ShareGroupPages::anAcknowledgementInDoubtIsCommitted);
         tests.put("JMS: destinations are created, listed and browsed by their JMS names", JmsPages::destinationsHaveTheirJmsNames);
         tests.put("queues: they are sorted, selected and changed together", QueuePages::queuesAreSortedAndChangedTogether);
-        tests.put("queues: their pages show JMS names, and actions on the first screen", PageRules::holdOnThePagesOfAQueue);
         tests.put("Connect: the pages explain how to deploy it", ConnectPages::explainHowToAddConnect);
         tests.put("SQL: the pages explain how to deploy it", SqlPages::thePagesExplainHowToDeployIt);
-        tests.put("transactions that block consumers are ended", TransactionPages::blockingTransactionsAreEnded);
         tests.put("a split transaction is listed", TransactionPages::aSplitTransactionIsListed);
         tests.put("a pending commit is shown with its branch", TransactionPages::aPendingCommitIsShownWithItsBranch);
         tests.put("dead letters are counted, searched, replayed and discarded", DeadLetterPages::deadLettersAreReplayedAndDiscarded);
         tests.put("a queue's records are moved and deleted", DeadLetterPages::aQueuesRecordsAreMovedAndDeleted);
-        tests.put("security: an ACL is added, checked and deleted", SecurityPages::anAclIsAddedCheckedAndDeleted);
         tests.put("security: a shadow denial warns before enforcing, and is granted", SecurityPages::aShadowDenialIsGranted);
         tests.put("security: a preset is previewed and applied", SecurityPages::aPresetIsPreviewedAndApplied);
-        tests.put("security: a viewer gets only the client configuration", SecurityPages::aViewerGetsOnlyTheClientConfig);
         return tests;
     }
 }

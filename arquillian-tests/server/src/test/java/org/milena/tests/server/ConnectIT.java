@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.milena.broker.testing.EmbeddedBroker;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -50,6 +51,7 @@ class ConnectIT {
 
     @Test
     @Order(1)
+    @LongRun
     void theConsoleOperatesASinkAndMigratesATopic(@TempDir Path files, @TempDir Path sourceData) throws Exception {
         Assumptions.assumeTrue(AppServer.isWildFly(), "the pages are tested on WildFly");
         Console.requireChromium();

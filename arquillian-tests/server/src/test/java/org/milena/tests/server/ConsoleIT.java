@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
+import org.milena.testing.Seeds;
 import org.milena.testing.oidc.MockOidcProvider;
 import org.milena.testing.server.AppServer;
 import org.milena.tests.console.Console;
@@ -17,7 +18,7 @@ import org.milena.tests.console.OidcPages;
 import org.milena.tests.console.PageRules;
 import org.milena.tests.console.PageTests;
 
-/** Runs the console's browser tests: all of them on WildFly, and the smoke tests on Payara. */
+/** Runs the console's browser tests: on WildFly the essential ones, or all with -Plong, and on Payara the smoke tests. */
 @SecondTier
 @Order(Servers.BEFORE_SERVICES)
 class ConsoleIT {
@@ -52,12 +53,18 @@ class ConsoleIT {
     @Test
     @LongRun
     void everyPageKeepsTheRulesWithManyQueues() throws Exception {
-        PageRules.holdOnEveryPage(console);
+        PageRules.holdWithManyQueues(console);
     }
 
     @TestFactory
     Stream<DynamicTest> pages() {
-        Map<String, PageTests.PageTest> tests = AppServer.isWildFly() ? PageTests.all() : PageTests.smoke();
-        return tests.entrySet().stream().map(test -> DynamicTest.dynamicTest(test.getKey(), () -> test.getValue().run(console)));
+        return selected().entrySet().stream().map(test -> DynamicTest.dynamicTest(test.getKey(), () -> test.getValue().run(console)));
+    }
+
+    private static Map<String, PageTests.PageTest> selected() {
+        if (!AppServer.isWildFly()) {
+            return PageTests.smoke();
+        }
+        return Seeds.isLongRun() ? PageTests.all() : PageTests.essential();
     }
 }

@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.milena.persistence.testing.PostgreSql;
-import org.milena.testing.SecondTier;
-import org.milena.testing.Seeds;
+import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 
 /**
- * The metadata in PostgreSQL: first by a URL, then, the same database, as a data source that the server manages. This server also verifies
- * bytecode and has another context root, which saves CI the two starts of {@link BootIT}.
+ * The metadata in PostgreSQL: first by a URL, then, the same database, as a data source that the server manages. This server also has
+ * another context root.
  */
-@SecondTier
+@LongRun
 class PostgreSqlIT {
 
     @Test
@@ -26,7 +24,7 @@ class PostgreSqlIT {
             server.addDriver(Path.of(org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()), "postgresql.jar");
             server.config().put("milena.datasource.url", database.url());
             server.config().put("milena.datasource.user", database.user());
-            server.jvmOptions().addAll(List.of("-Dmilena.web.context.root=/events", "-XX:+BytecodeVerificationRemote"));
+            server.jvmOptions().add("-Dmilena.web.context.root=/events");
             server.start();
             server.deploy(AppServer.ear());
             topics.create("by-url");
@@ -49,10 +47,8 @@ class PostgreSqlIT {
             database.restart();
             topics.create("after-a-restart");
 
-            if (Seeds.isLongRun()) {
-                server.undeploy(AppServer.EAR_NAME);
-                server.deploy(AppServer.ear());
-            }
+            server.undeploy(AppServer.EAR_NAME);
+            server.deploy(AppServer.ear());
             assertThat(topics.names()).containsExactlyInAnyOrder("by-url", "by-name", "after-a-restart");
             assertThat(topics.read("by-name")).containsExactlyInAnyOrderElementsOf(Topics.values(100));
             assertThat(server.data().resolve("metadata")).as("where H2 would keep its file").doesNotExist();

@@ -30,20 +30,19 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.milena.testing.SecondTier;
-import org.milena.testing.Seeds;
+import org.milena.testing.LongRun;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.WildFly;
 
 /** Undeploy gives everything back, again and again, while a producer and a group go on as clients do; nothing acknowledged is lost. */
-@SecondTier
+@LongRun
 class RedeployIT {
 
     /** Well above the 60 s after which idle threads of WildFly's pools end: until then one may hold what it was started for. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final int ROUNDS = Integer.getInteger("milena.test.redeploys", Seeds.isLongRun() ? 5 : 1);
+    private static final int ROUNDS = Integer.getInteger("milena.test.redeploys", 5);
     private static final String ONE_PER_CLASS_LOADER = "org.milena.broker.api.BrokerStatus";
     /** Payara keeps the class loader of the first deployment in its {@code CachingReflectionUtil}. No later one may be kept. */
     private static final int KEPT_BY_THE_SERVER = AppServer.isWildFly() ? 0 : 1;
@@ -60,7 +59,7 @@ class RedeployIT {
     private static TlsPort tls;
 
     /**
-     * A server of its own, because a thread of WildFly keeps the last HTTP request that it served, and with it a class loader. A long run has the
+     * A server of its own, because a thread of WildFly keeps the last HTTP request that it served, and with it a class loader. It has the
      * stock JVM options: code from the optimizing compiler can keep a class loader too (docs/internals/threads.md).
      */
     @BeforeAll
@@ -70,7 +69,7 @@ class RedeployIT {
         if (server instanceof WildFly wildFly) {
             wildFly.useFullProfile();
         }
-        server.stockJvm(Seeds.isLongRun());
+        server.stockJvm(true);
         server.jvmOptions().add("-XX:SoftRefLRUPolicyMSPerMB=0"); // soft references are no leak
         server.config().put("group.initial.rebalance.delay.ms", "0");
         tls = new TlsPort(server);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.milena.testing.LongRun;
 import org.milena.testing.SecondTier;
 import org.milena.testing.Wait;
 import org.milena.testing.server.AppServer;
@@ -159,6 +160,7 @@ class SchemaContractIT {
     }
 
     @Test
+    @LongRun
     void sqlReadsEveryRecordAndRefusesTheRule() throws Exception {
         sql.deploy();
         try {

@@ -50,6 +50,7 @@ final class Servers {
     }
 
     private static void configure(AppServer server) throws IOException {
+        server.jvmOptions().add("-XX:+BytecodeVerificationRemote");
         server.config().putAll(Map.of(
                 "group.initial.rebalance.delay.ms", "0",
                 "milena.admin.password", ADMIN_PASSWORD,

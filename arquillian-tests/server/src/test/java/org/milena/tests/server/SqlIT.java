@@ -60,6 +60,7 @@ class SqlIT {
     }
 
     @Test
+    @LongRun
     void theTutorialWorksThroughAKillOfTheEngine() throws Exception {
         SqlTutorial tutorial = new SqlTutorial(server);
         tutorial.run("Produce some records", "Watch the results change");

@@ -18,11 +18,11 @@ import org.milena.persistence.testing.PostgreSql;
 import org.milena.sql.engine.QueryBatches;
 import org.milena.sql.engine.TestEngine;
 import org.milena.sql.engine.catalog.TestTopics;
-import org.milena.testing.SecondTier;
+import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
 
 /** Operators over time return what PostgreSQL computes, and patterns what {@link RowPattern} finds. See {@code docs/internals/sql.md}. */
-@SecondTier
+@LongRun
 class GeneratedTimeTest {
 
     private static final int PATTERNS_PER_SEED = 12;

@@ -73,6 +73,7 @@ class PostgreSqlComparisonTest {
 
     @ParameterizedTest
     @EnumSource
+    @LongRun
     void persistentQuery(Question question) throws Exception {
         assertResult(question.createTable(), question.topic(), question.postgreSql);
     }

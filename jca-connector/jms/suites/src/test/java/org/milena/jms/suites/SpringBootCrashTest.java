@@ -71,6 +71,11 @@ class SpringBootCrashTest {
         boolean isDecided() {
             return method.equals("topLevelCommit");
         }
+
+        /** The listener's first commit is the broker's, which has the guard commit the database's branch before its own (decision 97). */
+        int preparedBy(String thread) {
+            return this == BETWEEN_COMMITS && thread.equals(LISTENER) ? 0 : prepared;
+        }
     }
 
     @BeforeAll
@@ -104,7 +109,7 @@ class SpringBootCrashTest {
             try (ExternalProcess application = launch(haltingAgent(thread, point))) {
                 awaitRecovery(application);
                 assertThat(rows("orders")).containsExactlyInAnyOrderElementsOf(expected);
-                halt(application, order, point);
+                halt(application, thread, order, point);
             }
             if (thread.equals(LISTENER) || point.isDecided()) {
                 expected.add(order);
@@ -136,7 +141,7 @@ class SpringBootCrashTest {
     void withoutThePoolAFinishedTransactionStaysInTheLog() throws Exception {
         String unpooled = "-Dnarayana.messaginghub.enabled=false";
         try (ExternalProcess application = launch(unpooled, haltingAgent(SENDER, Point.AFTER_COMMITS))) {
-            halt(application, "unpooled", Point.AFTER_COMMITS);
+            halt(application, SENDER, "unpooled", Point.AFTER_COMMITS);
         }
         try (ExternalProcess application = launch()) {
             application.await("five scans", ExternalProcess.PATIENCE,
@@ -179,13 +184,13 @@ class SpringBootCrashTest {
         return directory.resolve("armed");
     }
 
-    private static void halt(ExternalProcess application, String order, Point point) throws IOException, SQLException {
+    private static void halt(ExternalProcess application, String thread, String order, Point point) throws IOException, SQLException {
         Files.createFile(armed());
         application.write(List.of(order));
         assertThat(application.awaitExit(ExternalProcess.PATIENCE)).as(() -> application.describe("should halt at " + point)).isEqualTo(HALTED);
         if (point != Point.AFTER_COMMITS) { // there, the listener may already be committing the order that was sent
             long inDoubt = unfinishedAtBroker().stream().filter(each -> each.state() == UnfinishedTransaction.State.IN_DOUBT).count();
-            assertThat(inDoubt + preparedInDatabase().size()).as("the prepared branches at " + point).isEqualTo(point.prepared);
+            assertThat(inDoubt + preparedInDatabase().size()).as("the prepared branches at " + point).isEqualTo(point.preparedBy(thread));
         }
     }
 

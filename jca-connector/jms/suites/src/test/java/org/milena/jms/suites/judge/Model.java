@@ -242,6 +242,9 @@ final class Model {
     }
 
     private boolean mayClose(Reader reader) {
+        if (reader.backlog().source == Source.TOPIC) {
+            return reader.backlog().held().noneMatch(entry -> entry.deliveries == DELIVERY_LIMIT);
+        }
         return reader.backlog().source != Source.SHARED || reader.backlog().held().noneMatch(entry -> entry.holder.equals(reader))
                 && (finishing || bin(Bin.DEAD_LETTERS, Target.TOPIC).isEmpty());
     }

@@ -115,6 +115,11 @@ final class TransactionClient implements AutoCloseable {
         });
     }
 
+    /** Whether the last transaction was this producer's, and ended with an abort that raised its epoch. */
+    boolean wasAborted(String transactionalId, Producer producer) throws Exception {
+        return describe(transactionalId).contains("CompleteAbort " + ids.get(producer.id) + "/" + (producer.epoch + 1) + " ");
+    }
+
     /** What the coordinator knows, once the last transaction has ended. */
     String describe(String transactionalId) throws Exception {
         return last(() -> {

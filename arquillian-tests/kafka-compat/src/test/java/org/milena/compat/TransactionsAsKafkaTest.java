@@ -108,9 +108,15 @@ class TransactionsAsKafkaTest {
             step = client -> client.add(id, version, producer(client, which, delta), partition);
         } else {
             done.add((flag ? "commit" : "abort") + who);
-            step = client -> client.end(id, version, producer(client, which, delta), flag);
+            step = client -> end(client, id, version, producer(client, which, delta), flag);
         }
         return client -> step.take(client) + ", then " + client.describe(id);
+    }
+
+    /** Hides the one intended difference: Milena fences a commit that finds its transaction aborted (KAFKA-20785). */
+    private static String end(TransactionClient client, String id, int version, Producer producer, boolean commit) throws Exception {
+        String answer = client.end(id, version, producer, commit);
+        return commit && version == 5 && client.wasAborted(id, producer) ? answer.replace("INVALID_TXN_STATE", "PRODUCER_FENCED") : answer;
     }
 
     /** Kafka's answer to version 5 tells a fenced producer the epoch of its successor, when that one ended its transaction by an older version. */

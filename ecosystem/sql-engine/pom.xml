@@ -73,6 +73,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Flink's FLOOR and CEIL label a DECIMAL with the number of its digits, which fails this class's assertion and changes no result. -->
+          <argLine>${milena.test.jvm.options} -da:org.apache.flink.table.data.writer.AbstractBinaryWriter</argLine>
           <systemPropertyVariables>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>

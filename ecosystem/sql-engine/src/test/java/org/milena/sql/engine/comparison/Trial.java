@@ -25,8 +25,10 @@ final class Trial {
     private static final String NEEDS_KEY = "so it needs a key";
     /** Flink fails to estimate the rows of some top-N queries over grouping sets. */
     private static final String PLANNER_FAULT = "Flink cannot plan the statement: java.lang.IndexOutOfBoundsException";
+    /** Flink cannot decorrelate a subquery whose outer rows come from a temporal join. */
+    private static final String OUTER_ROW = "Flink cannot plan this subquery's reference to the outer row";
     /** The reasons for which Check may refuse a generated statement. Any other refusal is a finding. */
-    private static final List<String> ACCEPTED_REFUSALS = List.of(NEEDS_KEY, PLANNER_FAULT);
+    private static final List<String> ACCEPTED_REFUSALS = List.of(NEEDS_KEY, PLANNER_FAULT, OUTER_ROW);
 
     private final long seed;
     private final Scenario scenario;

@@ -206,7 +206,7 @@ class FailedRowsTest {
             false; out of range; VALUES (CAST(3000000000 AS INT)), (1)
             true; out of range for INT; SELECT n FROM lines MATCH_RECOGNIZE (ORDER BY _timestamp \
                 MEASURES SUM(CAST(A.id * 700000000 AS INT)) AS n PATTERN (A{3}) DEFINE A AS A.id > 0)
-            true; CHECKED_ADD; SELECT CHECKED_ADD(1, 2)
+            true; CHECKED_MULTIPLY; SELECT CHECKED_MULTIPLY(1, 2)
             """)
     void failsWithTheReason(boolean skip, String reason, String statement) {
         assertThatThrownBy(() -> select(statement, skip ? SKIP : Map.of())).hasMessageContaining(reason);

@@ -8,7 +8,7 @@ package org.milena.connect.runtime;
 public record WorkerState(Phase phase, String message) {
     /**
      * STARTING leads to RUNNING, WAITING or FAILED. RUNNING and WAITING alternate as the broker comes and goes. Any phase can lead to FAILED, which
-     * lasts until an attempt succeeds, and to STARTING by a restart. STOPPED is final.
+     * lasts until an attempt succeeds, and to STARTING by a restart. WAITING without a worker leads to STARTING. STOPPED is final.
      */
     public enum Phase { STARTING, RUNNING, WAITING, FAILED, STOPPED }
 

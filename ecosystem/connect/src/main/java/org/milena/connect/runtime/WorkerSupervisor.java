@@ -192,6 +192,9 @@ public final class WorkerSupervisor implements AutoCloseable {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         try {
             String clusterId = clusterId(admin, setup);
+            if (state.phase() == Phase.WAITING) {
+                publish(WorkerState.STARTING, null);
+            }
             if (plugins == null) {
                 plugins = new PluginDirectory(config);
             }

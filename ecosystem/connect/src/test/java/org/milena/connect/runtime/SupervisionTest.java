@@ -146,6 +146,29 @@ class SupervisionTest {
         }
     }
 
+    /** A worker that counts as waiting for its broker is interrupted a second after it is told to stop. */
+    @Test
+    void stopsWaitingAsSoonAsTheBrokerResponds() throws Exception {
+        AtomicReference<EmbeddedBroker> current = new AtomicReference<>();
+        AtomicReference<WorkerSupervisor> supervisor = new AtomicReference<>();
+        CompletableFuture<Phase> phase = new CompletableFuture<>();
+        WorkerExtension extension = new WorkerExtension() {
+            @Override
+            public void starting(RunningWorker worker) {
+                phase.complete(supervisor.get().state().phase());
+            }
+        };
+        ServiceSettings settings = ServiceSettings.of(ServiceKind.CONNECT, Map.of(), directory);
+        ServiceOperations operations = ServiceOperations.of(settings, () -> current.get() == null ? null : current.get().services());
+        try (EmbeddedBroker broker = startBroker(0);
+             TestWorker worker = new TestWorker(settings, operations, List.of(extension)).await(Phase.WAITING)) {
+            supervisor.set(worker.supervisor());
+            current.set(broker);
+            Wait.until("the worker's start", phase::isDone);
+            assertThat(phase).isCompletedWithValue(Phase.STARTING);
+        }
+    }
+
     @Test
     void refusesRequestsBeyondTheLimitWhileOthersAreStuck() throws Exception {
         Semaphore entered = new Semaphore(0);

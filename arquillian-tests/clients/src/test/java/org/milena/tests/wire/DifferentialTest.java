@@ -37,6 +37,7 @@ class DifferentialTest {
         kafka = new KafkaPeer(directory).configure(BrokerUnderTest.CONFIG);
         kafka.start();
         for (String bootstrap : List.of(kafka.bootstrap(), BrokerUnderTest.bootstrap())) DifferentialCases.prepare(bootstrap);
+        TopicIds.forget();
     }
 
     @AfterAll

@@ -29,7 +29,12 @@ final class TopicIds {
         }
     }
 
-    /** As they were when first asked for: a test prepares its topics before. */
+    /** Must follow the creation of a test's topics, because another test may have asked for the ids of the shared broker already. */
+    static void forget() {
+        BROKERS.clear();
+    }
+
+    /** As they were when first asked for. */
     static TopicIds of(String bootstrap) {
         return BROKERS.computeIfAbsent(bootstrap, TopicIds::new);
     }

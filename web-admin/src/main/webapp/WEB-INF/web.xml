@@ -16,6 +16,8 @@
   <context-param><param-name>org.omnifaces.FACES_VIEWS_EXTENSION_ACTION</param-name><param-value>PROCEED</param-value></context-param>
   <context-param><param-name>org.omnifaces.SOCKET_ENDPOINT_ENABLED</param-name><param-value>true</param-value></context-param>
 
+  <listener><listener-class>org.milena.web.health.DeploymentCheck</listener-class></listener>
+
   <!-- The filters run in this order: a refused login gets the security headers too, and the token check needs the user. -->
   <filter><filter-name>response</filter-name><filter-class>org.milena.web.http.ResponseFilter</filter-class><async-supported>true</async-supported></filter>
   <filter><filter-name>login</filter-name><filter-class>org.milena.web.login.LoginFilter</filter-class><async-supported>true</async-supported></filter>

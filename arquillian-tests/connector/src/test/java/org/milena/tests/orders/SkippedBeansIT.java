@@ -1,0 +1,43 @@
+package org.milena.tests.orders;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import org.jboss.byteman.agent.submit.Submit;
+import org.junit.jupiter.api.Test;
+import org.milena.testing.LongRun;
+import org.milena.testing.server.AppServer;
+import org.milena.testing.server.DeploymentException;
+
+/** A garbage collection at the wrong moment makes Payara deploy the EAR without its beans. */
+@LongRun
+class SkippedBeansIT {
+
+    private static final String RULE = """
+            RULE collect the deployment's class loader
+            CLASS org.glassfish.deployment.common.DeploymentContextImpl
+            METHOD createDeploymentClassLoader
+            AT EXIT
+            IF TRUE
+            DO java.lang.System.gc()
+            ENDRULE
+            """;
+
+    @Test
+    void theDeploymentFailsAndTheNextOneWorks() throws Exception {
+        assumeFalse(AppServer.isWildFly(), "only Payara loses the class loader");
+        try (AppServer server = AppServer.underTest("skipped-beans")) {
+            Byteman.install(server);
+            server.start();
+            // The server's first deployment would fail earlier, with NCLS-SECURITY-01144.
+            server.deploy(AppServer.ear());
+            server.undeploy(AppServer.EAR_NAME);
+            Submit byteman = Byteman.submit("collection", RULE);
+            assertThatThrownBy(() -> server.deploy(AppServer.ear())).isInstanceOf(DeploymentException.class)
+                    .hasMessageContaining("has skipped its beans");
+            byteman.deleteAllRules();
+            server.deploy(AppServer.ear());
+            server.await("the broker", () -> server.log().stream().filter(line -> line.contains("Welcome to Milena")).count() == 2);
+        }
+    }
+}

@@ -93,6 +93,7 @@
           <systemPropertyVariables>
             <milena.test.ear>${project.basedir}/../../ear/target/milena.ear</milena.test.ear>
             <milena.test.rar>${project.basedir}/../../jca-connector/rar/target/milena-connector.rar</milena.test.rar>
+            <milena.test.sql>${project.basedir}/../../ecosystem/sql/target/milena-sql.war</milena.test.sql>
             <milena.test.postgresql.driver>${project.basedir}/../../jca-connector/jdbc/target/milena-postgresql.jar</milena.test.postgresql.driver>
             <milena.test.jdbc>${project.basedir}/../../jca-connector/jdbc/target/milena-jdbc-${project.version}.jar</milena.test.jdbc>
             <milena.test.jms.rar>${project.basedir}/../../jca-connector/jms/rar/target/milena-jms.rar</milena.test.jms.rar>
@@ -169,6 +170,10 @@
         </dependency>
         <dependency>
           <groupId>org.milena</groupId><artifactId>milena-connector</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.milena</groupId><artifactId>milena-sql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
         <dependency>

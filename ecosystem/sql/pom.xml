@@ -42,7 +42,6 @@
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
-          <failOnMissingWebXml>false</failOnMissingWebXml>
           <recompressZippedFiles>false</recompressZippedFiles>
           <!-- Netty's BOM gives BoringSSL's libraries the runtime scope, even when only the tests' broker needs them. -->
           <packagingExcludes>WEB-INF/lib/netty-*.jar</packagingExcludes>

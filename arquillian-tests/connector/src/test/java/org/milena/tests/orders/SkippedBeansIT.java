@@ -3,13 +3,14 @@ package org.milena.tests.orders;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import java.nio.file.Path;
 import org.jboss.byteman.agent.submit.Submit;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.LongRun;
 import org.milena.testing.server.AppServer;
 import org.milena.testing.server.DeploymentException;
 
-/** A garbage collection at the wrong moment makes Payara deploy the EAR without its beans. */
+/** A garbage collection at the wrong moment makes Payara ignore the annotations of a deployment. */
 @LongRun
 class SkippedBeansIT {
 
@@ -24,7 +25,7 @@ class SkippedBeansIT {
             """;
 
     @Test
-    void theDeploymentFailsAndTheNextOneWorks() throws Exception {
+    void theEarIsRefusedUntilItIsDeployedAgainAndSqlStartsAnyway() throws Exception {
         assumeFalse(AppServer.isWildFly(), "only Payara loses the class loader");
         try (AppServer server = AppServer.underTest("skipped-beans")) {
             Byteman.install(server);
@@ -38,6 +39,10 @@ class SkippedBeansIT {
             byteman.deleteAllRules();
             server.deploy(AppServer.ear());
             server.await("the broker", () -> server.log().stream().filter(line -> line.contains("Welcome to Milena")).count() == 2);
+
+            Byteman.submit("collection", RULE);
+            server.deploy(Path.of(System.getProperty("milena.test.sql")));
+            server.await("SQL", () -> server.log().stream().anyMatch(line -> line.contains("The SQL service is ready")));
         }
     }
 }

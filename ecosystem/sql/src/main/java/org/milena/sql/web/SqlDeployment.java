@@ -3,7 +3,6 @@ package org.milena.sql.web;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import jakarta.servlet.annotation.WebListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -36,7 +35,6 @@ import org.milena.sql.rest.Response;
  * service reports it in the log, on the overview and in every response. On a server without a broker it does fail, so that a
  * container exits.
  */
-@WebListener
 public final class SqlDeployment implements ServletContextListener {
 
     private static final Logger LOG = System.getLogger(SqlDeployment.class.getName());

@@ -2,9 +2,11 @@ package org.milena.tests.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jboss.byteman.agent.submit.ScriptText;
@@ -30,6 +32,12 @@ public final class Byteman {
         if (!AppServer.isWildFly()) {
             server.jvmOptions().add(BOOT_DELEGATION);
         }
+    }
+
+    /** Gives the agent a rule that applies from the server's next start on. */
+    static void submitAtStart(AppServer server, String rule) throws IOException {
+        Path script = Files.writeString(server.directory().resolve("start.btm"), rule);
+        server.jvmOptions().replaceAll(option -> option.contains("=listener:true,") ? option + ",script:" + script : option);
     }
 
     /** Gives the agent a rule, until it is told to delete it. */

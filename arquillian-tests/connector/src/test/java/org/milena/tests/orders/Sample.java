@@ -13,7 +13,7 @@ final class Sample {
 
     /** Its sources. */
     static final Path SOURCES = Path.of(System.getProperty("milena.test.sample"));
-    private static final Path EAR = SOURCES.resolve("ear/target/order-service.ear");
+    static final Path EAR = SOURCES.resolve("ear/target/order-service.ear");
 
     private Sample() {
     }

@@ -53,6 +53,7 @@ public abstract class BaseResourceAdapter extends ConnectionProperties implement
         clients = new Clients(threads, context.getTransactionSynchronizationRegistry(), recovery, createsTopics);
         activations = new Activations(clients, threads, Narayana.of(context), recovery);
         closeAtStop(PayaraRecovery.of(context, unconfiguredFactory(), activations::active));
+        closeAtStop(PayaraDeploymentGuard.of(context));
         synchronized (awaitingStart) {
             awaitingStart.forEach(registration -> closeAtStop(registration.get()));
             awaitingStart.clear();

@@ -75,7 +75,6 @@ class JmsOnMilenaIT {
         ProviderSetup.run(server);
         server.deploy(AppServer.ear());
         warehouse.deploy();
-        // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
         warehouse.get("order/first/sender-of-first");
         assertProcessedOnce("orders", "confirmations", "first", List.of("first"));
         warehouse.get("receive/confirmations");

@@ -86,7 +86,6 @@ final class JournalDeployment implements AutoCloseable {
                         </ejb></enterprise-beans></glassfish-ejb-jar>
                         """), "glassfish-ejb-jar.xml"));
         producer = new KafkaProducer<>(Map.of("bootstrap.servers", server.bootstrap()), new StringSerializer(), new StringSerializer());
-        // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
         assertThat(send("first-").get()).isEqualTo(JournalServlet.COMMITTED);
     }
 

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jboss.byteman.agent.submit.Submit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -57,9 +58,24 @@ abstract class OrderService {
         topics.create("orders.DLT");
         server.await("the topics that the sample declares", () -> topics.exist("orders", "shipments"));
         topics.follow("shipments");
-        // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
-        send("alone", "book", 1);
-        server.await("the first shipment", () -> topics.shipped().containsAll(EXPECTED));
+        commitTheFirstTransactionsTogether();
+    }
+
+    /** If each of them opened Payara's transaction log, its recovery could not read that. */
+    private static void commitTheFirstTransactionsTogether() throws Exception {
+        Submit byteman = Byteman.submit("slow log", """
+            RULE the log opens slowly
+            CLASS com.sun.jts.CosTransactions.Log
+            METHOD open
+            AT ENTRY
+            IF TRUE
+            DO java.util.logging.Logger.getGlobal().info("Opening the transaction log"), delay(2000)
+            ENDRULE
+            """);
+        send("together", "book", 12);
+        server.await("the first shipments", () -> topics.shipped().containsAll(EXPECTED));
+        byteman.deleteAllRules();
+        assertThat(server.log()).filteredOn(line -> line.contains("Opening the transaction log")).hasSize(AppServer.isWildFly() ? 0 : 1);
     }
 
     @AfterAll

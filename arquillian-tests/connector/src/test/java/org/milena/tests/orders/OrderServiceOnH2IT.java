@@ -1,6 +1,7 @@
 package org.milena.tests.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -109,5 +110,41 @@ class OrderServiceOnH2IT extends OrderService {
             assertThat(Files.readAllLines(passes)).as("who has recovered").hasSizeGreaterThan(1)
                     .filteredOn(thread -> thread.equals("Periodic Recovery")).as("of its own accord, at the start").hasSizeLessThan(2);
         }
+    }
+
+    /** Payara ends its startup while the first transaction creates the thread of the recovery, or just after it has found that thread. */
+    @Test
+    @Order(7)
+    void payaraRecoversAlthoughTheFirstTransactionMeetsTheEndOfItsStartup() throws Exception {
+        assumeFalse(AppServer.isWildFly(), "only Payara starts its recovery in a transaction");
+        Byteman.haltAllAt(Point.BEFORE_DECISION, 1, server, () -> send("doubtful", "book", 1));
+        Byteman.submitAtStart(server, """
+            RULE the startup waits for the first transaction
+            CLASS com.sun.enterprise.transaction.startup.TransactionLifecycleService
+            METHOD onReady
+            AT ENTRY
+            IF TRUE
+            DO waitFor("first transaction", 60000)
+            ENDRULE
+            RULE the first transaction creates the thread slowly
+            CLASS com.sun.jts.CosTransactions.ResyncThread
+            METHOD <init>
+            AT EXIT
+            IF NOT Thread.currentThread().getName().startsWith("RunLevelController")
+            DO signalWake("first transaction", true), delay(5000)
+            ENDRULE
+            RULE the first transaction has found the thread
+            CLASS com.sun.jts.CosTransactions.TransactionFactoryImpl
+            METHOD <init>
+            AT EXIT
+            IF TRUE
+            DO signalWake("first transaction")
+            ENDRULE
+            """);
+        Sample.start(server);
+        send("first-after-", "book", 20);
+        topics.flush();
+        assertExactlyOnce();
+        assertThat(server.log()).noneMatch(line -> line.contains("resyncThread") || line.contains("cannot be prepared"));
     }
 }

@@ -69,7 +69,6 @@ class StoreRecoveryIT {
         Servers.deploy(server, StoreArchive.store(AppServer.isWildFly() ? "java:/jdbc/orders" : "jdbc/orders",
                 "milena.connector.client.config.file=" + clientConfig, "milena.connector.listener.Echo.call.readiness=true"));
         store = new StoreClient(server, broker.bootstrap());
-        // Payara creates its transaction log in the first XA commit. Concurrent first commits can leave a log that its recovery cannot read.
         store.assertBookedOnce("first", store.sendAll("store-entries", "first", 1));
     }
 

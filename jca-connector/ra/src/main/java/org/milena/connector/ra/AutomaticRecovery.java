@@ -42,12 +42,19 @@ final class AutomaticRecovery {
 
     private final Setting setting;
     private final Executor threads;
+    private final Runnable openLog;
     private volatile boolean attempted;
 
     /** @param setting null if the application server needs no setting to recover transactions */
     AutomaticRecovery(Setting setting, Executor threads) {
+        this(setting, threads, () -> { });
+    }
+
+    /** @param openLog opens the log that the recovery will read, while the first branches wait */
+    AutomaticRecovery(Setting setting, Executor threads, Runnable openLog) {
         this.setting = setting;
         this.threads = threads;
+        this.openLog = openLog;
         this.attempted = setting == null;
     }
 
@@ -70,6 +77,7 @@ final class AutomaticRecovery {
         if (attempted) {
             return;
         }
+        openLog.run();
         CountDownLatch written = new CountDownLatch(1);
         try {
             threads.execute(() -> {

@@ -49,7 +49,9 @@ public abstract class BaseResourceAdapter extends ConnectionProperties implement
     public void start(BootstrapContext context) {
         threads.reopen();
         ResourceManagers.serverIsWildFly(Narayana.nodeIdentifier(context));
-        AutomaticRecovery recovery = new AutomaticRecovery(PayaraSetting.of(context), threads);
+        PayaraFirstTransaction firstTransaction = new PayaraFirstTransaction(context);
+        firstTransaction.createRecoveryThread();
+        AutomaticRecovery recovery = new AutomaticRecovery(PayaraSetting.of(context), threads, firstTransaction::openLog);
         clients = new Clients(threads, context.getTransactionSynchronizationRegistry(), recovery, createsTopics);
         activations = new Activations(clients, threads, Narayana.of(context), recovery);
         closeAtStop(PayaraRecovery.of(context, unconfiguredFactory(), activations::active));

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.milena.testing.LongRun;
 import org.milena.testing.Seeds;
+import org.milena.testing.Wait;
 import org.milena.tests.acceptance.Footprint.Resource;
 import org.milena.tests.acceptance.cluster.Cluster;
 import org.milena.tests.acceptance.cluster.Server;
@@ -30,6 +32,7 @@ class SoakTest extends Scenario {
 
     private static final int FAULTS = Integer.getInteger("soak.faults", 30);
     private static final Duration INTERVAL = Duration.ofSeconds(Long.getLong("soak.interval.seconds", 120));
+    private static final int MAX_HANDOVERS = 12;
 
     private final Random random = Seeds.random();
     private final List<Map<Resource, Long>> footprints = new ArrayList<>();
@@ -64,9 +67,7 @@ class SoakTest extends Scenario {
             Server server = servers.get(random.nextInt(fault.endsServer() ? 1 : 0, servers.size()));
             Instant next = Instant.now().plus(INTERVAL);
             survive(fault + " with " + server, () -> fault.inject(cluster(), server));
-            if (round == 0 || sql.victim().orElseThrow() != servers.get(0)) { // The measured server keeps its roles, whose threads are no leak.
-                survive("handover to the first server", () -> Fault.STOP_SERVER.inject(cluster(), servers.get(1)));
-            }
+            giveAllRolesToTheFirstServer(round == 0);
             while (Instant.now().isBefore(next)) {
                 keepUp();
             }
@@ -77,6 +78,28 @@ class SoakTest extends Scenario {
         assertThat(servers.get(0).run("milena", "backup", "verify", "--tiered")).anyMatch(line -> line.contains("is intact"));
         assertThat(Resource.values()).allSatisfy(resource -> assertThat(medianOfThird(2, resource)).as("%s in the last third", resource)
                 .isLessThanOrEqualTo(medianOfThird(1, resource) + resource.tolerance()));
+    }
+
+    /** A role needs classes, threads and connections. They would look like a leak if the measured server got the role late. */
+    private void giveAllRolesToTheFirstServer(boolean firstRound) throws Exception {
+        List<Server> servers = cluster().servers();
+        if (firstRound || sql.victim().orElseThrow() != servers.get(0)) {
+            survive("handover to the first server", () -> Fault.STOP_SERVER.inject(cluster(), servers.get(1)));
+        }
+        // Either of the other two can succeed a controller.
+        int stops = 0;
+        for (Server controller = controller(); controller != servers.get(0); controller = controller()) {
+            Server other = controller;
+            assertThat(stops++).as("stops of a controller that the first server did not succeed").isLessThan(MAX_HANDOVERS);
+            survive("handover of the controller", () -> Fault.STOP_SERVER.inject(cluster(), other));
+        }
+    }
+
+    private Server controller() {
+        return Wait.forValue("the controller", () -> {
+            int id = cluster().administrator().kafka().describeMetadataQuorum().quorumInfo().get().leaderId();
+            return cluster().servers().stream().filter(server -> server.id() == id).findAny();
+        }, Optional::isPresent).orElseThrow();
     }
 
     private long medianOfThird(int third, Resource resource) {
